@@ -12,6 +12,11 @@
   <artifactId>features</artifactId>
   <name>Turtle Lab: the step library, labctl test, and the acceptance tests</name>
 
+  <properties>
+    <pitest.classes>*.OutputSteps,*.ProcessChecks,*.OutputMarks,*.TimelineOutput</pitest.classes>
+    <pitest.tests>turtlelab.features.steps.*Test</pitest.tests>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.turtlelab</groupId>

@@ -14,7 +14,9 @@
   <name>Turtle Lab: labctl's core: labs, their faults and their diagnosis</name>
 
   <properties>
-    <pitest.classes>*.lab.action.*,*.lab.status.*,*.lab.diagnosis.*,*.FaultInjector,*.FaultPreflight</pitest.classes>
+    <pitest.classes>*.lab.action.*,*.lab.status.*,*.lab.diagnosis.*,*.FaultInjector,*.FaultPreflight,
+      *.fault.outage.*,*.labctl.timeline.*Recovery,*.OutageJudge,*.OutageVerdict,*.OutageTally,*.TrafficAnalyzer,
+      *.ProcessTraffic,*.WatchedRange,*.DeliveryIndex,*.labctl.timeline.*Check</pitest.classes>
     <pitest.tests>turtlelab.labctl.*Test</pitest.tests>
   </properties>
 

@@ -1,6 +1,6 @@
 # In this folder, `labctl test outages.feature` passes, and `BUG=watch-from-now labctl test outages.feature` fails.
 # service.py lists its bugs. It needs python-etcd3.
-Feature: A service under the seven outages
+Feature: A service under the client outages
 
   Scenario Outline: It goes on when <outage>
     Given a healthy cluster of 3 nodes
@@ -15,6 +15,7 @@ Feature: A service under the seven outages
     When <outage>
     Then the process app prints "counted" 4 times since the last fault within 30 seconds
     And the process app has not printed "ERROR"
+    And the process app catches up within 30 seconds
     And the process app prints every value under "config/" within 30 seconds
     And the process app prints "3 flags" within 20 seconds
     And the key "services/app" exists within 20 seconds
@@ -24,6 +25,7 @@ Feature: A service under the seven outages
       | outage                                                  |
       | the leases of the process app expire                    |
       | the watches of the process app break                    |
+      | the watches of the process app break twice              |
       | the watches of the process app fall behind a compaction |
       | the member of the process app is isolated               |
       | the connections of the process app go silent            |

@@ -15,8 +15,7 @@ class ArchitectureTest implements LayeringRules {
             List.of("questions"),
             List.of("abilities"),
             List.of("lab"),
-            List.of("process"),
-            List.of("timeline"),
+            List.of("process", "timeline"),
             List.of("base"));
 
     @Override

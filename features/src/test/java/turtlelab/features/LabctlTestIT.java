@@ -193,7 +193,7 @@ class LabctlTestIT {
     @Tag(LongTags.EXTENDED)
     void theStarterFeaturePasses() throws Exception {
         assertThat(lab.script("labctl test --init; labctl test --strict --fail-on-warning --no-html starter.feature"))
-                .contains("5 passed")
+                .contains("6 passed", "app recovered from `break-twice app` on its watch config/*")
                 .containsPattern("[1-9][0-9]* compacted watch"); // the starter's loop meets one in every round
         assertThat(lab.run("test --init").output()).contains("already exists");
     }

@@ -27,9 +27,10 @@ import turtlelab.features.lab.RunSettings;
 import turtlelab.features.lab.ScenarioLabHolder;
 import turtlelab.features.process.ProcessGroup;
 import turtlelab.features.process.ShellScript;
-import turtlelab.features.timeline.TimelineEvent;
-import turtlelab.features.timeline.TimelineText;
 import turtlelab.labctl.lab.ProgramLocator;
+import turtlelab.labctl.provider.ClientVariables;
+import turtlelab.labctl.timeline.TimelineEvent;
+import turtlelab.labctl.timeline.TimelineText;
 
 /** The Screenplay ability to run shell commands that are connected to the scenario's lab. */
 public final class RunCommands implements Ability {
@@ -62,6 +63,20 @@ public final class RunCommands implements Ability {
         try (var command = ProcessGroup.start(prepare(script, Map.of()).command())) {
             last = Optional.of(command);
             return command.await(limit);
+        }
+    }
+
+    /** Runs a script that no step examines, on these endpoints, and fails unless it succeeds in time. */
+    public void requireSuccess(String script, String endpoints, Duration limit) {
+        var shell = prepare(script, Map.of(ClientVariables.ENDPOINTS, endpoints));
+        try (var command = ProcessGroup.start(shell.command())) {
+            var code = command.await(limit);
+            if (code.orElse(-1) != 0) {
+                var outcome = code.isPresent() ? "exited with " + code.getAsInt() : "was killed at its deadline";
+                throw command.outputView()
+                        .failure("during the outage, the command \"%s\" %s".formatted(script, outcome));
+            }
+            holder.timeline().add(TimelineEvent.Kind.EXITED, "(command)", script + " has succeeded");
         }
     }
 

@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import net.serenitybdd.screenplay.Ability;
 import net.serenitybdd.screenplay.Actor;
 import net.serenitybdd.screenplay.HasTeardown;
@@ -19,18 +20,19 @@ import turtlelab.features.process.BackgroundProcess;
 import turtlelab.features.process.OutputMarks;
 import turtlelab.features.process.ProcessGroup;
 import turtlelab.features.process.ProcessOutput;
-import turtlelab.features.timeline.FaultSpan;
 import turtlelab.labctl.fault.ClientEndpoints;
 import turtlelab.labctl.fault.model.FaultSpec;
 import turtlelab.labctl.fault.schedule.FaultScript;
 import turtlelab.labctl.lab.Signal;
 import turtlelab.labctl.provider.ClientVariables;
+import turtlelab.labctl.timeline.FaultSpan;
+import turtlelab.labctl.timeline.Timeline;
 
 /**
  * The Screenplay ability to run programs beside the scenario, and to pause, stop and kill them. The scenario's thread
  * uses it; only {@link #markFault(Duration)} is also called by others.
  */
-public final class RunProcesses implements Ability, HasTeardown {
+public final class RunProcesses implements Ability, HasTeardown, ProcessOutputs {
     /** A program that is missing is usually reported by then; else at the end of the scenario. */
     private static final Duration START_CHECK = Duration.ofMillis(200);
 
@@ -102,7 +104,7 @@ public final class RunProcesses implements Ability, HasTeardown {
     /** Sends SIGTERM, and fails unless all its processes exit in time. */
     public void stop(String name) {
         ProcessGroup.skipWithoutSignals("stopping a process");
-        beginOutage(FaultScript.STOP, name, FaultSpan.Effect.OTHER);
+        beginOutage(FaultScript.STOP, name, FaultSpan.Effect.PROCESS_END);
         var group = expectExit(name);
         if (!group.terminate(BackgroundProcess.STOP_TIMEOUT)) {
             group.close();
@@ -111,7 +113,7 @@ public final class RunProcesses implements Ability, HasTeardown {
     }
 
     public void kill(String name) {
-        beginOutage("kill", name, FaultSpan.Effect.OTHER);
+        beginOutage("kill", name, FaultSpan.Effect.PROCESS_END);
         expectExit(name).close();
     }
 
@@ -176,7 +178,27 @@ public final class RunProcesses implements Ability, HasTeardown {
         return process;
     }
 
-    /** Waits until the timeline has what these processes have printed so far, and returns that time. */
+    @Override
+    public OutputMarks marksOf(String name) {
+        return named(name).marks();
+    }
+
+    @Override
+    public Timeline timeline() {
+        return holder.timeline();
+    }
+
+    @Override
+    public ProcessOutput outputOfRun(String name) {
+        return named(name).group().outputView();
+    }
+
+    @Override
+    public OptionalInt exitCodeOf(String name) {
+        return named(name).group().await(Duration.ZERO);
+    }
+
+    @Override
     public Duration awaitOutput(Collection<String> names) {
         var now = holder.timeline().now();
         names.forEach(it -> named(it).awaitOutputUntil(now));
@@ -208,7 +230,7 @@ public final class RunProcesses implements Ability, HasTeardown {
         }
     }
 
-    /** Whether this step or the one before it had a fault. */
+    @Override
     public synchronized boolean followsFault() {
         return holder.warnings().stepNumber() <= lastFaultStep + 1;
     }
@@ -217,6 +239,7 @@ public final class RunProcesses implements Ability, HasTeardown {
         return lastFault.orElseThrow(() -> new IllegalStateException("this scenario has had no fault"));
     }
 
+    @Override
     public ProcessOutput outputSinceFault(String name) {
         var _ = lastFault();
         return named(name).marks().sinceFault();

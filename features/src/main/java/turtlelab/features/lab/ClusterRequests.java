@@ -5,8 +5,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -20,6 +18,7 @@ import turtlelab.drivers.api.NodeSpec;
 import turtlelab.features.base.Waits;
 import turtlelab.labctl.cert.CertSubject;
 import turtlelab.labctl.client.NodeClient;
+import turtlelab.labctl.client.NodeRace;
 import turtlelab.labctl.client.NodeResult;
 import turtlelab.labctl.lab.LiveLab;
 
@@ -78,24 +77,12 @@ public record ClusterRequests(LiveLab live, Optional<Login> login) {
     public <T> NodeResult<T> race(Duration limit, Function<NodeClient, NodeResult<T>> request) {
         var last = new AtomicReference<NodeResult<T>>();
         var _ = Waits.until(limit, () -> {
-            var result = Waits.get(() -> raceOnce(request));
+            var nodes = live.spec().nodes().stream().map(this::at).toList();
+            var result = Waits.get(() -> NodeRace.run(nodes, request, ClusterRequests::isSettled, TIMEOUT));
             last.set(result);
             return isSettled(result);
         });
         return Objects.requireNonNull(last.get());
-    }
-
-    private <T> NodeResult<T> raceOnce(Function<NodeClient, NodeResult<T>> request) throws InterruptedException {
-        var nodes = live.spec().nodes();
-        var results = new ArrayBlockingQueue<NodeResult<T>>(nodes.size());
-        nodes.stream()
-                .map(this::at)
-                .forEach(it -> Thread.ofVirtual().name("request").start(() -> results.add(request.apply(it))));
-        NodeResult<T> result = new NodeResult.Failure<>("no response");
-        for (int i = 0; i < nodes.size() && !isSettled(result); i++) {
-            result = Objects.requireNonNullElse(results.poll(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS), result);
-        }
-        return result;
     }
 
     private static boolean isSettled(NodeResult<?> result) {

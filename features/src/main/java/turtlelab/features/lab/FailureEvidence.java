@@ -2,12 +2,14 @@ package turtlelab.features.lab;
 
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.features.timeline.ReplayScript;
 import turtlelab.features.timeline.TimelinePicture;
-import turtlelab.features.timeline.TimelineText;
+import turtlelab.labctl.timeline.OutageVerdict;
+import turtlelab.labctl.timeline.TimelineText;
 
 /** A collector of what explains a failed scenario: its timeline, its faults as a script, and the nodes' logs. */
 public final class FailureEvidence {
@@ -20,12 +22,12 @@ public final class FailureEvidence {
     private FailureEvidence() {}
 
     /** The texts by file name, for the scenario with this ID that failed at this time. */
-    public static Map<String, String> of(ScenarioLab lab, String id, Duration end) {
+    public static Map<String, String> of(ScenarioLab lab, String id, Duration end, List<OutageVerdict> verdicts) {
         var texts = new LinkedHashMap<String, String>();
         var timeline = new TimelineText(lab.timeline());
         texts.put(PICTURE, TimelinePicture.draw(lab.timeline(), end));
-        texts.put(TIMELINE, timeline.all(true));
-        texts.put("fault-timeline.txt", "Scenario " + id + "\n" + timeline.all(false));
+        texts.put(TIMELINE, timeline.all(true, verdicts));
+        texts.put("fault-timeline.txt", "Scenario " + id + "\n" + timeline.all(false, verdicts));
         ReplayScript.of(lab.timeline(), end, RunSettings.current().seed()).ifPresent(it -> texts.put(SCRIPT, it));
         lab.turtles().forEach(node -> texts.put(node.name() + ".log", log(lab, node)));
         return texts;

@@ -1,6 +1,7 @@
 package turtlelab.features.lab;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -8,16 +9,20 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import turtlelab.features.base.Waits;
 import turtlelab.labctl.fault.ClientEndpoints;
-import turtlelab.labctl.fault.daemon.RelayControlClient;
+import turtlelab.labctl.fault.control.RelayControlClient;
 import turtlelab.labctl.fault.model.Fault;
+import turtlelab.labctl.fault.outage.OutageOptions;
 import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.timeline.recorder.ClientRecorder;
 
 /** The named clients that a scenario's processes are in its lab, with the recording of their traffic. */
 public final class ScenarioClients {
     private final Map<String, String> byProcess = new ConcurrentHashMap<>();
     private final List<String> changingPrefixes = new ArrayList<>();
+    private final List<Consumer<String>> commands = new ArrayList<>();
     private Optional<ClientRecorder> recorder = Optional.empty();
 
     /** Makes ready for a new run of this client's process, whose endpoints are open. */
@@ -33,7 +38,7 @@ public final class ScenarioClients {
     /** Starts the recording, unless it runs or the scenario has no process. */
     void startRecording(ScenarioLab lab) {
         if (recorder.isEmpty() && !byProcess.isEmpty()) {
-            recorder = Optional.of(new ClientRecorder(lab));
+            recorder = Optional.of(new ClientRecorder(lab::live, lab.timeline(), this::findProcess));
         }
     }
 
@@ -57,8 +62,20 @@ public final class ScenarioClients {
         changingPrefixes.add(prefix);
     }
 
-    List<String> changingPrefixes() {
-        return List.copyOf(changingPrefixes);
+    /** Makes a command run during each later outage. It takes the endpoints of the nodes that are not isolated. */
+    public void runDuringOutages(Consumer<String> command) {
+        commands.add(command);
+    }
+
+    OutageOptions outageOptions(Consumer<String> beforeWrite, Duration timeout) {
+        return new OutageOptions(List.copyOf(changingPrefixes), beforeWrite, List.copyOf(commands), timeout);
+    }
+
+    /** Returns once the timeline has the traffic and the changes of keys so far. */
+    public void updateTimeline() throws InterruptedException {
+        if (recorder.isPresent()) {
+            recorder.get().update();
+        }
     }
 
     public Optional<String> findProcess(String client) {
@@ -94,6 +111,7 @@ public final class ScenarioClients {
 
     void closeAll(LiveLab lab) throws InterruptedException {
         changingPrefixes.clear();
+        commands.clear();
         if (!byProcess.isEmpty()) {
             new ClientEndpoints(lab).close(byProcess.values());
             byProcess.clear();

@@ -17,7 +17,6 @@ import turtlelab.common.base.TestTimeouts;
 import turtlelab.common.client.RemoteMember;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.features.base.Skip;
-import turtlelab.features.timeline.Timeline;
 import turtlelab.labctl.client.NodeClient;
 import turtlelab.labctl.fault.ClientEndpoints;
 import turtlelab.labctl.fault.FaultStore;
@@ -36,6 +35,8 @@ import turtlelab.labctl.lab.status.LabStatus;
 import turtlelab.labctl.provider.ClientVariables;
 import turtlelab.labctl.provider.LabProvider;
 import turtlelab.labctl.render.ProgressReporter;
+import turtlelab.labctl.timeline.Timeline;
+import turtlelab.labctl.timeline.recorder.FaultRecorder;
 
 /** A lab of real daemons that scenarios may break. Used by one thread at a time. */
 public final class ScenarioLab {
@@ -71,8 +72,12 @@ public final class ScenarioLab {
     ScenarioLab(LabSite site) {
         this.site = site;
         this.live = site.live();
-        this.provider = new LabProvider(live, ProgressReporter.silent(), HEALTHY_WITHIN);
+        this.provider = createProvider();
         this.shape = Optional.of(new Shape(live.spec().nodes().size(), false));
+    }
+
+    private LabProvider createProvider() {
+        return new LabProvider(live, ProgressReporter.ofNotes(it -> timeline.add(it)), HEALTHY_WITHIN);
     }
 
     public LiveLab live() {
@@ -106,9 +111,8 @@ public final class ScenarioLab {
 
     /** Makes labctl's own requests log in, from now on. */
     public void logInAs(String user, String password) {
-        var host = new LiveLab.HostContext(live.programs(), live.time(), user + ":" + password);
-        live = new LiveLab(live.spec(), live.folder(), live.driver(), host);
-        provider = new LabProvider(live, ProgressReporter.silent(), HEALTHY_WITHIN);
+        live = live.withLogin(user + ":" + password);
+        provider = createProvider();
     }
 
     public List<NodeSpec> turtles() {
@@ -236,10 +240,13 @@ public final class ScenarioLab {
 
     /** Injects a fault. If it is a client outage, the process has this long to meet it. */
     public Fault inject(FaultSpec spec, Duration timeout) throws InterruptedException {
-        var options = new OutageOptions(clients.changingPrefixes(), this::beforeWriting, timeout);
+        var options = clients.outageOptions(this::beforeWriting, timeout);
+        if (spec.kind().isClientOutage()) {
+            clients.updateTimeline(); // else an earlier change of a key could be taken for one during the outage
+        }
         var current = observer.orElseThrow();
         updateTimeline();
-        current.faults().setInjecting(true);
+        current.faults().setInjecting(Optional.of(spec));
         try {
             var fault = provider.faults().add(spec.without(FaultSpec.IF_POSSIBLE), true, options);
             current.poller().pollLab();
@@ -250,7 +257,7 @@ public final class ScenarioLab {
             current.faults().recordNotMet();
             throw e;
         } finally {
-            current.faults().setInjecting(false);
+            current.faults().setInjecting(Optional.empty());
         }
     }
 
@@ -332,7 +339,7 @@ public final class ScenarioLab {
 
     private void observe() {
         stopObserving();
-        var faults = new FaultRecorder(live, timeline, clients, onForeignFault);
+        var faults = new FaultRecorder(live, timeline, clients::processesUnder, onForeignFault);
         observer = Optional.of(new Observer(new LabPoller(this::live, faults), faults));
         clients.startRecording(this);
         updateTimeline();

@@ -1,11 +1,14 @@
 package turtlelab.features.lab;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import turtlelab.common.base.Clock;
 import turtlelab.drivers.exec.LabException;
-import turtlelab.features.timeline.Timeline;
+import turtlelab.labctl.timeline.OutageJudge;
+import turtlelab.labctl.timeline.OutageVerdict;
+import turtlelab.labctl.timeline.Timeline;
 
 /**
  * A holder of the running scenario's lab. Creating a lab takes seconds, so it is healed, emptied
@@ -17,6 +20,7 @@ public final class ScenarioLabHolder {
     private boolean isInUse;
     private Timeline timeline = new Timeline(Clock.SYSTEM);
     private ScenarioWarnings warnings = new ScenarioWarnings();
+    private Optional<List<OutageVerdict>> verdicts = Optional.empty();
     private Consumer<Duration> onForeignFault = _ -> {};
 
     /** The holder of this thread's scenario. */
@@ -27,6 +31,18 @@ public final class ScenarioLabHolder {
     void beginScenario() {
         timeline = new Timeline(Clock.SYSTEM);
         warnings = new ScenarioWarnings();
+        verdicts = Optional.empty();
+    }
+
+    /** Fixes the verdicts on the outages, before the cleanup heals them and stops the processes. */
+    public void setVerdicts(List<OutageVerdict> judged) {
+        verdicts = Optional.of(judged);
+    }
+
+    /** The verdicts on the outages. The first call fixes them, unless they are set. */
+    public List<OutageVerdict> verdicts() {
+        verdicts = verdicts.or(() -> Optional.of(new OutageJudge(timeline, timeline.now()).verdicts()));
+        return verdicts.orElseThrow();
     }
 
     public Timeline timeline() {

@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Optional;
 import turtlelab.common.base.TestTimeouts;
 import turtlelab.features.base.Waits;
-import turtlelab.features.timeline.Timeline;
-import turtlelab.features.timeline.TimelineEvent;
-import turtlelab.features.timeline.TimelineText;
+import turtlelab.labctl.timeline.Timeline;
+import turtlelab.labctl.timeline.TimelineEvent;
+import turtlelab.labctl.timeline.TimelineText;
 
 /** A command that runs again and again beside a scenario, and must succeed each time. Thread-safe. */
 public final class BackgroundCheck implements AutoCloseable {

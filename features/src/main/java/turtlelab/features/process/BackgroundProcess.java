@@ -7,8 +7,8 @@ import turtlelab.common.base.Clock;
 import turtlelab.common.base.Deadline;
 import turtlelab.common.base.TestTimeouts;
 import turtlelab.features.base.Waits;
-import turtlelab.features.timeline.Timeline;
-import turtlelab.features.timeline.TimelineText;
+import turtlelab.labctl.timeline.Timeline;
+import turtlelab.labctl.timeline.TimelineText;
 
 /** One run of a program that a scenario has started. Only its {@link #marks} may be used concurrently. */
 public final class BackgroundProcess {

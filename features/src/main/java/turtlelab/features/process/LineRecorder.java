@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.ByteArrayOutputStream;
 import java.time.Duration;
-import turtlelab.features.timeline.Timeline;
-import turtlelab.features.timeline.TimelineEvent;
+import turtlelab.labctl.timeline.Timeline;
+import turtlelab.labctl.timeline.TimelineEvent;
 
 /**
  * A listener that adds one run of a process to the timeline, line by line. It also records when the pipe was last

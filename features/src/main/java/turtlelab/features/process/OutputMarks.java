@@ -1,7 +1,7 @@
 package turtlelab.features.process;
 
 import java.time.Duration;
-import turtlelab.features.timeline.Timeline;
+import turtlelab.labctl.timeline.Timeline;
 
 /**
  * The points from which steps search the output of one process. They outlast a restart by a fault script. Thread-safe.

@@ -2,7 +2,7 @@ package turtlelab.features.process;
 
 import java.time.Duration;
 import java.util.Optional;
-import turtlelab.features.timeline.Timeline;
+import turtlelab.labctl.timeline.Timeline;
 
 /** The output of a background process as the timeline has it, from an offset in characters on. */
 record TimelineOutput(Timeline timeline, String process, long offset) implements ProcessOutput {

@@ -11,17 +11,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
+import turtlelab.features.steps.StepDoc;
 
 /** A check for actions after {@code Then}, which read as claims but make themselves true. */
 final class ClaimCheck implements ConcurrentEventListener {
-    /** Nobody reads these actions as claims. */
-    private static final Pattern PLAIN_ACTION = Pattern.compile("I .*|\\{duration} pass.*");
-
     /** Pairs of an action's text and the assertion that was probably meant. The first match counts. */
     private static final List<Map.Entry<String, String>> ASSERTIONS = List.of(
             Map.entry("(the process \\S+) is (stopped|killed)", "$1 exits with 0 within 10 seconds"),
             Map.entry("(the process \\S+) is (restarted|resumed)", "$1 is running"),
+            Map.entry("the watches of (the process \\S+) .*", "$1 catches up within 10 seconds"),
             Map.entry(".*(the process \\S+) .*", "$1 prints \"...\" since the last fault within 10 seconds"),
             Map.entry("the (lab|cluster) is healed|a healthy .*", "every node is healthy within 10 seconds"),
             Map.entry("(\\S+) is (restarted|resumed)", "$1 is healthy within 10 seconds"),
@@ -30,11 +28,6 @@ final class ClaimCheck implements ConcurrentEventListener {
             Map.entry("\\S+ (?:has put|puts) (\\d+ keys under .*)", "there are $1"),
             Map.entry("\\S+ deletes (.*)", "admin reads no $1 within 10 seconds"),
             Map.entry("\\S+ holds the lock \"([^\"]*)\".*", "there is 1 key under \"$1/\" within 10 seconds"));
-
-    private final List<String> actions = StepCatalog.methods()
-            .filter(it -> it.getAnnotationsByType(Then.class).length == 0)
-            .map(it -> it.getDeclaringClass().getName() + "." + it.getName() + "(")
-            .toList();
 
     /** The IDs of the steps that are a Then, or an And after one, in any of Gherkin's languages. */
     private final Set<String> claims = new HashSet<>();
@@ -58,12 +51,14 @@ final class ClaimCheck implements ConcurrentEventListener {
 
     /** Whether it is a step of the library that checks nothing. */
     boolean isAction(PickleStepTestStep step) {
-        return actions.stream().anyMatch(step.getCodeLocation()::startsWith);
+        return StepCatalog.findMethod(step)
+                .filter(it -> it.getAnnotationsByType(Then.class).length == 0)
+                .isPresent();
     }
 
     Optional<String> warning(PickleStepTestStep step) {
         if (!claims.contains(step.getId().toString())
-                || PLAIN_ACTION.matcher(step.getPattern()).matches()
+                || StepCatalog.has(step, StepDoc.Trait.PLAIN_ACTION)
                 || !isAction(step)) {
             return Optional.empty();
         }

@@ -43,6 +43,7 @@ final class ProgressPrinter implements ConcurrentEventListener {
     private String match = "";
     private String excerpt = "";
     private String evidence = "";
+    private String timeline = "";
 
     /** Whether the scenario's remaining steps are skipped. */
     private boolean hasEnded;
@@ -93,6 +94,8 @@ final class ProgressPrinter implements ConcurrentEventListener {
             text.lines().forEach(it -> print("  " + Printable.line(it) + "\n"));
         } else if (text.startsWith(ScenarioHooks.EVIDENCE)) {
             evidence = text.substring(ScenarioHooks.EVIDENCE.length());
+        } else if (text.startsWith(ScenarioHooks.TIMELINE)) {
+            timeline = text.substring(ScenarioHooks.TIMELINE.length());
         }
     }
 
@@ -101,6 +104,7 @@ final class ProgressPrinter implements ConcurrentEventListener {
         lastStep = "";
         excerpt = "";
         evidence = "";
+        timeline = "";
         steps.clear();
         warnings.clear();
         outages.clear();
@@ -160,7 +164,8 @@ final class ProgressPrinter implements ConcurrentEventListener {
                 List.copyOf(warnings),
                 evidence,
                 List.copyOf(outages),
-                excerpt));
+                excerpt,
+                timeline));
         if (status(result).equals(ScenarioResult.FAILED)) {
             failures.add(new FailurePanel(
                     scenario.getId().toString(),

@@ -12,8 +12,9 @@ import java.util.Optional;
  * @param message why it failed or was skipped; otherwise empty
  * @param step the location of the step that failed or was skipped first; otherwise empty
  * @param evidence the folder of a failure's timeline and logs; otherwise empty
- * @param outages what each process has met, if it passed
+ * @param outages what each process has met and how it recovered, if it passed
  * @param excerpt the lines of the timeline that explain a failure; otherwise empty
+ * @param timeline the file with the timeline of a scenario that passed; otherwise empty
  */
 record ScenarioResult(
         String name,
@@ -25,7 +26,8 @@ record ScenarioResult(
         List<String> warnings,
         String evidence,
         List<String> outages,
-        String excerpt) {
+        String excerpt,
+        String timeline) {
     static final String PASSED = "passed";
     static final String FAILED = "failed";
     static final String SKIPPED = "skipped";

@@ -3,11 +3,15 @@ package turtlelab.features.runner;
 import io.cucumber.java.en.Given;
 import io.cucumber.java.en.Then;
 import io.cucumber.java.en.When;
+import io.cucumber.plugin.event.PickleStepTestStep;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.commons.text.WordUtils;
 import turtlelab.features.steps.AuthSteps;
@@ -24,6 +28,7 @@ import turtlelab.features.steps.MemberSteps;
 import turtlelab.features.steps.OutageSteps;
 import turtlelab.features.steps.OutputSteps;
 import turtlelab.features.steps.ProcessSteps;
+import turtlelab.features.steps.RecoverySteps;
 import turtlelab.features.steps.ScriptSteps;
 import turtlelab.features.steps.SnapshotSteps;
 import turtlelab.features.steps.StepDoc;
@@ -50,11 +55,27 @@ final class StepCatalog {
             OutputSteps.class,
             ConnectionSteps.class,
             OutageSteps.class,
+            RecoverySteps.class,
             InvariantSteps.class,
             ScriptSteps.class,
             V2Steps.class);
 
+    /** The methods by the beginning of their location in Cucumber's events. */
+    private static final Map<String, Method> BY_LOCATION =
+            methods().collect(Collectors.toMap(it -> it.getDeclaringClass().getName() + "." + it.getName(), it -> it));
+
     private StepCatalog() {}
+
+    /** The library's method for a step; empty for a user's own step, or an undefined one. */
+    static Optional<Method> findMethod(PickleStepTestStep step) {
+        return Optional.ofNullable(step.getCodeLocation()).map(it -> BY_LOCATION.get(it.split("\\(", 2)[0]));
+    }
+
+    static boolean has(PickleStepTestStep step, StepDoc.Trait trait) {
+        return findMethod(step)
+                .filter(it -> List.of(doc(it).traits()).contains(trait))
+                .isPresent();
+    }
 
     /**
      * A documented step.

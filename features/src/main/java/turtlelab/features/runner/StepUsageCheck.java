@@ -6,17 +6,14 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
 import turtlelab.drivers.exec.LabException;
+import turtlelab.features.steps.StepDoc;
 import turtlelab.labctl.fault.model.FaultSpec;
 import turtlelab.labctl.fault.schedule.ScriptCatalog;
 import turtlelab.labctl.fault.schedule.ScriptParser;
 
 /** The mistakes in the use of a library step that show without running it. */
 final class StepUsageCheck {
-    private static final Pattern PROVIDES_LAB = Pattern.compile("a healthy .*|a (lab|cluster) that .*");
-    private static final Pattern NEEDS_NO_LAB = Pattern.compile("\\{duration} pass.*|I wait .*");
-
     private final Path folder;
     private final Consumer<Path> onScriptFile;
     private boolean hasLab;
@@ -36,12 +33,13 @@ final class StepUsageCheck {
     /** Takes the steps of one scenario in order. */
     Optional<String> problem(PickleStepTestStep step) {
         var pattern = step.getPattern();
-        mayHaveWrittenFiles |= pattern.startsWith("I run") || !StepCatalog.isOurs(step.getCodeLocation());
+        mayHaveWrittenFiles |=
+                StepCatalog.has(step, StepDoc.Trait.RUNS_COMMAND) || !StepCatalog.isOurs(step.getCodeLocation());
         if (!StepCatalog.isOurs(step.getCodeLocation())) {
             return Optional.empty();
         }
-        boolean lacksLab = !hasLab && !PROVIDES_LAB.matcher(pattern).matches();
-        if (!NEEDS_NO_LAB.matcher(pattern).matches()) {
+        boolean lacksLab = !hasLab && !StepCatalog.has(step, StepDoc.Trait.PROVIDES_LAB);
+        if (!StepCatalog.has(step, StepDoc.Trait.NEEDS_NO_LAB)) {
             hasLab = true; // one report is enough
             if (lacksLab) {
                 return Optional.of("this scenario has no lab: begin it with `Given a healthy lab`");
@@ -62,15 +60,14 @@ final class StepUsageCheck {
     }
 
     private void checkFaults(PickleStepTestStep step) {
-        var pattern = step.getPattern();
-        if (pattern.startsWith("the fault {string}")) {
+        if (StepCatalog.has(step, StepDoc.Trait.TAKES_FAULT)) {
             var _ = FaultSpec.parse(firstString(step));
-        } else if (pattern.startsWith("the fault script")) {
+        } else if (StepCatalog.has(step, StepDoc.Trait.TAKES_SCRIPT_NAME)) {
             onScriptFile.accept(folder.resolve(firstString(step)).normalize());
             if (!mayHaveWrittenFiles) {
                 var _ = new ScriptCatalog(folder).script(firstString(step));
             }
-        } else if (pattern.startsWith("this fault script")
+        } else if (StepCatalog.has(step, StepDoc.Trait.TAKES_SCRIPT_TEXT)
                 && step.getStep().getArgument() instanceof DocStringArgument text) {
             var _ = ScriptParser.parse("the script", text.getContent());
         }

@@ -4,11 +4,10 @@ import io.cucumber.plugin.event.PickleStepTestStep;
 import io.cucumber.plugin.event.TestCase;
 import java.util.function.Consumer;
 import turtlelab.features.base.FeatureLocations;
+import turtlelab.features.steps.StepDoc;
 
-/** A check for a scenario whose random faults nothing judges, or whose background check begins too late. */
+/** A check for random faults or an outage that no step follows up, and for a background check that begins too late. */
 record UncheckedFaultsCheck(FeatureLocations locations, Consumer<String> warning) {
-    private static final String BACKGROUND_CHECK = "I keep checking";
-
     void check(TestCase scenario, ClaimCheck claims) {
         var steps = scenario.getTestSteps().stream()
                 .filter(PickleStepTestStep.class::isInstance)
@@ -17,21 +16,25 @@ record UncheckedFaultsCheck(FeatureLocations locations, Consumer<String> warning
         if (steps.isEmpty() || steps.stream().anyMatch(it -> it.getPattern() == null)) {
             return;
         }
-        if (begins(steps.getLast(), BACKGROUND_CHECK)) {
+        if (StepCatalog.has(steps.getLast(), StepDoc.Trait.BACKGROUND_CHECK)) {
             warn(steps.getLast(), "the scenario ends when this check has just begun: put it before the faults");
         }
-        if (steps.stream().anyMatch(it -> begins(it, BACKGROUND_CHECK) || begins(it, "no two of"))) {
-            return; // these are checked again at the end
+        if (steps.stream().anyMatch(it -> StepCatalog.has(it, StepDoc.Trait.INVARIANT))) {
+            return;
         }
-        steps.reversed().stream()
-                .takeWhile(it -> claims.isAction(it) && !begins(it, "I run"))
-                .filter(it -> begins(it, "random faults"))
-                .findFirst()
-                .ifPresent(it -> warn(it, "no step checks anything after these faults: add one with Then"));
-    }
-
-    private static boolean begins(PickleStepTestStep step, String words) {
-        return step.getPattern().startsWith(words);
+        for (var step : steps.reversed()) {
+            if (!claims.isAction(step) || StepCatalog.has(step, StepDoc.Trait.RUNS_COMMAND)) {
+                return;
+            }
+            if (StepCatalog.has(step, StepDoc.Trait.RANDOM_FAULTS)) {
+                warn(step, "no step checks anything after these faults: add one with Then");
+                return;
+            }
+            if (StepCatalog.has(step, StepDoc.Trait.CLIENT_OUTAGE)) {
+                warn(step, "no step checks anything after this outage: add one with Then");
+                return;
+            }
+        }
     }
 
     private void warn(PickleStepTestStep step, String text) {

@@ -12,7 +12,10 @@ import io.cucumber.java.After;
 import io.cucumber.java.en.Then;
 import io.cucumber.java.en.When;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.concurrent.atomic.AtomicReference;
 import turtlelab.common.base.Clock;
 import turtlelab.common.base.Deadline;
 import turtlelab.common.base.TestTimeouts;
@@ -23,13 +26,14 @@ import turtlelab.features.process.BackgroundProcess;
 /** Steps that run a shell command to its end. */
 @StepDoc("Commands")
 public final class CommandSteps {
-    private static final Duration TIMEOUT = TestTimeouts.ofSeconds(60);
+    static final Duration TIMEOUT = TestTimeouts.ofSeconds(60);
 
     /** The location of the step whose command has failed, until a step checks that command. */
     private Optional<String> uncheckedFailure = Optional.empty();
 
     @StepDoc(
             order = 1,
+            traits = {StepDoc.Trait.RUNS_COMMAND, StepDoc.Trait.PLAIN_ACTION},
             value = "Runs it with `sh` for at most 60 seconds, connected to the lab. Its children end with it.")
     @When("I run {string}")
     public void run(String script) {
@@ -38,6 +42,7 @@ public final class CommandSteps {
 
     @StepDoc(
             order = 2,
+            traits = {StepDoc.Trait.RUNS_COMMAND, StepDoc.Trait.PLAIN_ACTION},
             value = "The same with a doc string."
                     + " Only its last command sets the exit code, unless it begins with `set -e`.")
     @When("I run:")
@@ -45,7 +50,10 @@ public final class CommandSteps {
         run(script);
     }
 
-    @StepDoc(order = 3, value = "The same with another deadline.")
+    @StepDoc(
+            order = 3,
+            traits = {StepDoc.Trait.RUNS_COMMAND, StepDoc.Trait.PLAIN_ACTION},
+            value = "The same with another deadline.")
     @When("I run {string} for at most {limit}")
     public void runWithin(String script, Duration limit) {
         reportUncheckedFailure();
@@ -88,7 +96,7 @@ public final class CommandSteps {
     @Then("its output contains {string}")
     public void contains(String text) {
         uncheckedFailure = Optional.empty();
-        ProcessChecks.prints(commands().last().outputView(), Duration.ZERO, text, 1);
+        ProcessChecks.prints(commands().last().outputView(), () -> true, Duration.ZERO, text, 1);
     }
 
     @StepDoc(order = 8, value = "Fails also if the output exceeded 1 MiB.")
@@ -103,10 +111,14 @@ public final class CommandSteps {
         reportUncheckedFailure();
         var end = Deadline.in(limit.isZero() ? TIMEOUT : limit, Clock.SYSTEM);
         Waits.inTime(limit, () -> {
-            if (!Waits.until(
-                    limit,
-                    () -> !end.isOver() && commands().run(script, end.left()).orElse(-1) == 0)) {
-                throw commands().last().outputView().failure("no run succeeded in time");
+            var lastComplete = new AtomicReference<AssertionError>();
+            boolean hasSucceeded = Waits.until(limit, () -> {
+                var code = end.isOver() ? OptionalInt.empty() : commands().run(script, end.left());
+                code.ifPresent(it -> lastComplete.set(describeRun("the last complete one exited with " + it)));
+                return code.orElse(-1) == 0;
+            });
+            if (!hasSucceeded) {
+                throw Objects.requireNonNullElseGet(lastComplete.get(), () -> describeRun("the first did not end"));
             }
         });
     }
@@ -131,6 +143,10 @@ public final class CommandSteps {
             theWarnings().add(uncheckedFailure.get(), warning);
             uncheckedFailure = Optional.empty();
         }
+    }
+
+    private static AssertionError describeRun(String outcome) {
+        return commands().last().outputView().failure("no run succeeded in time, and " + outcome);
     }
 
     private static RunCommands commands() {

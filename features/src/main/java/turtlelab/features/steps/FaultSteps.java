@@ -32,6 +32,7 @@ public final class FaultSteps {
 
     @StepDoc(
             order = 1,
+            traits = StepDoc.Trait.TAKES_FAULT,
             value = "Any fault in the syntax of `labctl fault add`, such as \"isolate leader\" or \"delay all 100ms,"
                     + " for 5s\". The scenario is skipped if the lab does not support it.")
     @When("the fault {string} is injected")

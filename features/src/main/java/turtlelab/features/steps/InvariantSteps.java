@@ -20,8 +20,10 @@ import turtlelab.features.abilities.RunProcesses;
 import turtlelab.features.base.Waits;
 import turtlelab.features.process.BackgroundCheck;
 import turtlelab.features.timeline.OrderInvariant;
-import turtlelab.features.timeline.ProcessState;
 import turtlelab.features.timeline.StateInvariants;
+import turtlelab.labctl.fault.model.OutageKind;
+import turtlelab.labctl.timeline.OutageSpan;
+import turtlelab.labctl.timeline.ProcessState;
 
 /** Steps about all that happens in a scenario, rather than about one moment; one instance per scenario. */
 @StepDoc("Invariants")
@@ -32,6 +34,7 @@ public final class InvariantSteps {
 
     @StepDoc(
             order = 1,
+            traits = StepDoc.Trait.INVARIANT,
             value = "A process is in that state from a line with the first text until a line with the second,"
                     + " or until it exits. A paused process stays in it. The step fails if none has entered the state,"
                     + " and is checked again when the scenario ends.")
@@ -46,7 +49,7 @@ public final class InvariantSteps {
         });
     }
 
-    /** Directed faults are left alone, since their point may be that the state stays where it is. */
+    /** Other directed faults are left alone, since their point may be that the state stays where it is. */
     private static void warnIfNeverHandedOver(String location, StateInvariants states) {
         var holder = states.findOnlyHolder();
         if (holder.isPresent() && theWarnings().hadRandomFaults()) {
@@ -57,7 +60,20 @@ public final class InvariantSteps {
                             location,
                             problem + ": use `random faults including client outages`,"
                                     + " and see that the other processes run and print that text");
+        } else if (holder.isPresent() && expiresOnlyOthers(holder.get(), states.processes())) {
+            var problem = "only %s ever printed \"%s\", so the expired leases tested no handover"
+                    .formatted(holder.get(), states.state().entered());
+            theWarnings().add(location, problem + ": let the leases of %s expire".formatted(holder.get()));
         }
+    }
+
+    private static boolean expiresOnlyOthers(String holder, List<String> names) {
+        var expired = theTimeline().outages().stream()
+                .map(OutageSpan::target)
+                .filter(it -> it.kind() == OutageKind.EXPIRE_LEASES && names.contains(it.process()))
+                .map(OutageSpan.Target::process)
+                .toList();
+        return !expired.isEmpty() && !expired.contains(holder);
     }
 
     @StepDoc(order = 2, value = "One of them is in that state now and stays in it, and no other enters it.")
@@ -87,6 +103,7 @@ public final class InvariantSteps {
 
     @StepDoc(
             order = 5,
+            traits = {StepDoc.Trait.BACKGROUND_CHECK, StepDoc.Trait.INVARIANT, StepDoc.Trait.PLAIN_ACTION},
             value = "Runs it now, and again 200 ms after each run until the scenario ends."
                     + " The scenario fails unless it always succeeds, each time within 20 seconds.")
     @Given("I keep checking {string} in the background")
@@ -112,7 +129,7 @@ public final class InvariantSteps {
     }
 
     /** Runs before the other hooks heal the lab and stop the processes. */
-    @After(order = Integer.MAX_VALUE)
+    @After(order = Integer.MAX_VALUE - 1)
     public void checkAgain(Scenario scenario) {
         var _ = Thread.interrupted(); // Ctrl-C must not stop the cleanup
         try {

@@ -28,19 +28,28 @@ public final class LabSteps {
     private static final int MAX_NODES = 9;
     private static final int LOG_LINES = 50;
 
-    @StepDoc(order = 1, value = "Begins a scenario with a lab of the configured size, or with the running lab.")
+    @StepDoc(
+            order = 1,
+            traits = StepDoc.Trait.PROVIDES_LAB,
+            value = "Begins a scenario with a lab of the configured size, or with the running lab.")
     @Given("a healthy lab")
     public void aHealthyLab() throws InterruptedException {
         ScenarioLabHolder.current().provide(RunSettings.current().spec().nodes().size());
     }
 
-    @StepDoc(order = 2, value = "The same with 1 to 9 nodes. It is skipped if the running lab has another size.")
+    @StepDoc(
+            order = 2,
+            traits = StepDoc.Trait.PROVIDES_LAB,
+            value = "The same with 1 to 9 nodes. It is skipped if the running lab has another size.")
     @Given("a healthy lab of {int} turtle(s)")
     public void aHealthyLabOf(int turtles) throws InterruptedException {
         ScenarioLabHolder.current().provide(checked(turtles));
     }
 
-    @StepDoc(order = 3, value = "A lab whose other members were added while it ran.")
+    @StepDoc(
+            order = 3,
+            traits = StepDoc.Trait.PROVIDES_LAB,
+            value = "A lab whose other members were added while it ran.")
     @Given("a lab that has grown from 1 turtle to {int}, one member at a time")
     public void aGrownLab(int turtles) throws InterruptedException {
         ScenarioLabHolder.current().provideGrown(checked(turtles));
@@ -116,7 +125,10 @@ public final class LabSteps {
         Expect.within(limit, theOperator(), TheHealth.advisedCommands(), hasItem(command));
     }
 
-    @StepDoc(order = 13, value = "Lets a fault or workload act. To wait for a condition, use a `within` step.")
+    @StepDoc(
+            order = 13,
+            traits = {StepDoc.Trait.NEEDS_NO_LAB, StepDoc.Trait.PLAIN_ACTION},
+            value = "Lets a fault or workload act. To wait for a condition, use a `within` step.")
     @When("{duration} pass(es)")
     @When("I wait {duration}")
     public void timePasses(Duration length) throws InterruptedException {

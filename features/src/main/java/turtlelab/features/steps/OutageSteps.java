@@ -4,17 +4,12 @@ import static turtlelab.features.steps.StepParameters.theLab;
 import static turtlelab.features.steps.StepParameters.theOperator;
 
 import io.cucumber.java.en.Given;
-import io.cucumber.java.en.Then;
 import io.cucumber.java.en.When;
-import java.time.Duration;
-import java.util.ArrayList;
+import turtlelab.features.abilities.RunCommands;
 import turtlelab.features.abilities.RunProcesses;
-import turtlelab.features.base.Waits;
-import turtlelab.features.lab.ClusterRequests;
 import turtlelab.features.tasks.InjectFaults;
 import turtlelab.labctl.fault.model.FaultKind;
 import turtlelab.labctl.fault.model.FaultSpec;
-import turtlelab.labctl.fault.traffic.TrafficEvent;
 
 /** Steps for the outages that every client of etcd must survive. Each ends once the process has met its outage. */
 @StepDoc("Client outages")
@@ -22,7 +17,8 @@ public final class OutageSteps {
     @StepDoc(
             order = 0,
             value = "During each later outage, labctl creates three keys there, from `outage-1` on,"
-                    + " and updates two of its keys.")
+                    + " and updates two of its keys."
+                    + " An outage of watches also deletes `outage-0`, which it has shown them.")
     @Given("the keys under {string} change during every outage")
     public void changeKeys(String prefix) {
         theLab().clients().changeDuringOutages(prefix);
@@ -30,15 +26,27 @@ public final class OutageSteps {
 
     @StepDoc(
             order = 1,
+            value = "Runs it once during each later outage, for keys whose values the process parses."
+                    + " It must succeed within 60 seconds.")
+    @Given("the command {string} runs during every outage")
+    public void runCommand(String script) {
+        var commands = RunCommands.as(theOperator());
+        theLab().clients().runDuringOutages(it -> commands.requireSuccess(script, it, CommandSteps.TIMEOUT));
+    }
+
+    @StepDoc(
+            order = 2,
+            traits = StepDoc.Trait.CLIENT_OUTAGE,
             value = "Cuts it off until 2 seconds after its leases have expired, and reconnects it."
-                    + " A TTL may be up to 10 minutes.")
+                    + " It does not wait for a TTL above 10 minutes.")
     @When("the leases of the process {process} expire")
     public void expireLeases(String name) {
         inject(FaultKind.EXPIRE_LEASES, name);
     }
 
     @StepDoc(
-            order = 2,
+            order = 4,
+            traits = StepDoc.Trait.CLIENT_OUTAGE,
             value = "It loses its connections with their undelivered events,"
                     + " and can reconnect after a key that it watches has changed.")
     @When("the watches of the process {process} break")
@@ -46,34 +54,65 @@ public final class OutageSteps {
         inject(FaultKind.BREAK_WATCHES, name);
     }
 
-    @StepDoc(order = 3, value = "The same, and the revisions that it missed are compacted.")
+    @StepDoc(
+            order = 5,
+            traits = StepDoc.Trait.CLIENT_OUTAGE,
+            value = "Its watches break, and break again between the confirmation of the new ones"
+                    + " and their first events.")
+    @When("the watches of the process {process} break twice")
+    public void breakWatchesTwice(String name) {
+        inject(FaultKind.BREAK_TWICE, name);
+    }
+
+    @StepDoc(
+            order = 6,
+            traits = StepDoc.Trait.CLIENT_OUTAGE,
+            value = "Its watches break, and the revisions that it missed are compacted.")
     @When("the watches of the process {process} fall behind a compaction")
     public void compactWatches(String name) {
         inject(FaultKind.COMPACT_WATCHES, name);
     }
 
     @StepDoc(
-            order = 4,
-            value = "The member that serves its watch, or else its latest request, loses its peers until healed.")
+            order = 8,
+            traits = StepDoc.Trait.CLIENT_OUTAGE,
+            value = "The member that serves it the changing keys, or else its watch or its latest request,"
+                    + " loses its peers until healed.")
     @When("the member of the process {process} is isolated")
     public void isolateMember(String name) {
         inject(FaultKind.ISOLATE_MEMBER, name);
     }
 
-    @StepDoc(order = 5, value = "Its open connections carry nothing until healed, while new ones work.")
+    @StepDoc(
+            order = 10,
+            traits = StepDoc.Trait.CLIENT_OUTAGE,
+            value = "Its open connections carry nothing until healed, while new ones work.")
     @When("the connections of the process {process} go silent")
     public void silence(String name) {
         inject(FaultKind.SILENCE, name);
     }
 
-    @StepDoc(order = 6, value = "Its next write is applied, and that connection is reset in place of the response.")
+    @StepDoc(
+            order = 12,
+            traits = StepDoc.Trait.CLIENT_OUTAGE,
+            value = "Its next write is applied, and that connection is reset in place of the response.")
     @When("a write of the process {process} loses its response")
     public void loseResponse(String name) {
         inject(FaultKind.LOSE_RESPONSE, name);
     }
 
     @StepDoc(
-            order = 7,
+            order = 13,
+            traits = StepDoc.Trait.CLIENT_OUTAGE,
+            value = "Only a write to a key with this prefix is affected.")
+    @When("a write of the process {process} to {string} loses its response")
+    public void loseResponseTo(String name, String prefix) {
+        inject(describe(FaultKind.LOSE_RESPONSE, name).writingTo(prefix));
+    }
+
+    @StepDoc(
+            order = 14,
+            traits = StepDoc.Trait.CLIENT_OUTAGE,
             value = "Its token is refused, while its password still works."
                     + " Waits until it is refused or logs in again.")
     @When("the token of the process {process} becomes invalid")
@@ -81,39 +120,17 @@ public final class OutageSteps {
         inject(FaultKind.INVALIDATE_TOKEN, name);
     }
 
-    @StepDoc(
-            order = 8,
-            value = "Each value that these keys have when the step begins is in the output of its current run."
-                    + " There must be such a key.")
-    @Then("within {limit} the process {process} prints every value under {string}")
-    public void printsEveryValue(Duration limit, String name, String prefix) {
-        var output = RunProcesses.as(theOperator()).named(name).group().outputView();
-        var missing = new ArrayList<>(ClusterRequests.expect(theLab().operator()
-                .race(ClusterRequests.TIMEOUT, node -> node.call(it -> it.keys().under(prefix)))));
-        missing.removeIf(it -> it.value().isEmpty());
-        int count = missing.size();
-        if (count == 0) {
-            throw new AssertionError(
-                    "no key under \"%s\" has a value, so this step would check nothing".formatted(prefix));
-        }
-        Waits.inTime(limit, () -> {
-            boolean hasAll = Waits.until(limit, () -> {
-                var text = output.text();
-                missing.removeIf(it -> text.contains(it.value()));
-                return missing.isEmpty();
-            });
-            if (!hasAll) {
-                var first = missing.getFirst();
-                throw output.failure("the output lacks %d of %d values, such as %s of %s"
-                        .formatted(missing.size(), count, TrafficEvent.quoteValue(first.value()), first.key()));
-            }
-        });
+    private static void inject(FaultKind outage, String name) {
+        inject(describe(outage, name));
     }
 
-    private static void inject(FaultKind outage, String name) {
+    private static FaultSpec describe(FaultKind outage, String name) {
         var process = RunProcesses.as(theOperator()).named(name);
         ProcessChecks.isRunning(process.group());
-        var fault = FaultSpec.parse(outage.label() + " " + process.client());
+        return FaultSpec.parse(outage.label() + " " + process.client());
+    }
+
+    private static void inject(FaultSpec fault) {
         InjectFaults.skipUnlessPossible(theLab(), fault);
         theOperator().attemptsTo(InjectFaults.with(fault));
     }

@@ -2,7 +2,6 @@ package turtlelab.features.steps;
 
 import static org.hamcrest.Matchers.hasSize;
 import static turtlelab.features.steps.StepParameters.theOperator;
-import static turtlelab.features.steps.StepParameters.theTimeline;
 import static turtlelab.features.steps.StepParameters.theWarnings;
 
 import io.cucumber.java.After;
@@ -13,15 +12,19 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import net.serenitybdd.screenplay.Question;
-import org.jspecify.annotations.Nullable;
+import turtlelab.features.abilities.ProcessOutputs;
 import turtlelab.features.abilities.RunProcesses;
+import turtlelab.features.lab.ScenarioWarnings;
 import turtlelab.features.process.ProcessOutput;
-import turtlelab.features.timeline.ProcessState;
-import turtlelab.features.timeline.TimelineText;
+import turtlelab.labctl.timeline.ProcessState;
+import turtlelab.labctl.timeline.Timeline;
+import turtlelab.labctl.timeline.TimelineText;
 
 /** Steps about what background processes print. */
 @StepDoc("Output of background processes")
@@ -29,11 +32,23 @@ public final class OutputSteps {
     /** The location of the first step that has found a text absent, by process. */
     private final Map<String, String> absenceChecks = new LinkedHashMap<>();
 
-    private @Nullable Scenario scenario;
+    private final Supplier<ProcessOutputs> outputs;
+    private final Supplier<ScenarioWarnings> warnings;
+    private Consumer<String> log;
+
+    public OutputSteps() {
+        this(() -> RunProcesses.as(theOperator()), () -> theWarnings(), _ -> {});
+    }
+
+    OutputSteps(Supplier<ProcessOutputs> outputs, Supplier<ScenarioWarnings> warnings, Consumer<String> log) {
+        this.log = log;
+        this.outputs = outputs;
+        this.warnings = warnings;
+    }
 
     @Before
     public void remember(Scenario current) {
-        scenario = current;
+        log = current::log;
     }
 
     @StepDoc(order = 1, value = "Searches its stdout and stderr since a step started or restarted it.")
@@ -45,7 +60,7 @@ public final class OutputSteps {
     @StepDoc(order = 2, value = "At least this often.")
     @Then("within {limit} the process {process} prints {string} {int} time(s)")
     public void printsTimes(Duration limit, String name, String text, int times) {
-        ProcessChecks.prints(output(name), limit, text, times);
+        ProcessChecks.prints(output(name), hasEnded(name), limit, text, times);
         showMatch(output(name), text, it -> it.contains(text));
         warnIfOld(name, "\"%s\"".formatted(text), it -> it.contains(text));
     }
@@ -53,7 +68,7 @@ public final class OutputSteps {
     @StepDoc(order = 3, value = "Part of a line matches this Java regular expression.")
     @Then("within {limit} the process {process} prints a line matching {string}")
     public void printsMatch(Duration limit, String name, String regex) {
-        ProcessChecks.printsMatch(output(name), limit, regex);
+        ProcessChecks.printsMatch(output(name), hasEnded(name), limit, regex);
         var isMatch = Pattern.compile(regex).asPredicate();
         showMatch(output(name), regex, isMatch);
         warnIfOld(name, "a line matching \"%s\"".formatted(regex), isMatch);
@@ -71,18 +86,15 @@ public final class OutputSteps {
     @StepDoc(order = 5, value = "Counts the occurrences in the output since the last fault.")
     @Then("within {limit} the process {process} prints {string} {int} time(s) since the last fault")
     public void printsTimesSinceFault(Duration limit, String name, String text, int times) {
-        ProcessChecks.prints(processes().outputSinceFault(name), limit, text, times);
-        showMatch(processes().outputSinceFault(name), text, it -> it.contains(text));
+        ProcessChecks.prints(outputSinceFault(name), hasEnded(name), limit, text, times);
+        showMatch(outputSinceFault(name), text, it -> it.contains(text));
     }
 
     @StepDoc(order = 6, value = "Matches a regular expression against the output since the last fault.")
     @Then("within {limit} the process {process} prints a line matching {string} since the last fault")
     public void printsMatchSinceFault(Duration limit, String name, String regex) {
-        ProcessChecks.printsMatch(processes().outputSinceFault(name), limit, regex);
-        showMatch(
-                processes().outputSinceFault(name),
-                regex,
-                Pattern.compile(regex).asPredicate());
+        ProcessChecks.printsMatch(outputSinceFault(name), hasEnded(name), limit, regex);
+        showMatch(outputSinceFault(name), regex, Pattern.compile(regex).asPredicate());
     }
 
     @StepDoc(order = 7, value = "The text is not in its output so far, also from before a fault script restarted it.")
@@ -96,22 +108,20 @@ public final class OutputSteps {
     @Then("the process {process} has not printed {string} since the last fault")
     public void hasNotPrintedSinceFault(String name, String text) {
         prepareAbsenceCheck(name);
-        ProcessChecks.doesNotPrint(processes().outputSinceFault(name), Duration.ZERO, text);
+        ProcessChecks.doesNotPrint(outputSinceFault(name), Duration.ZERO, text);
     }
 
     @StepDoc(order = 9, value = "It keeps running, and the text is not in its new output.")
     @Then("for {duration} the process {process} does not print {string}")
     public void doesNotPrint(Duration length, String name, String text) {
         prepareAbsenceCheck(name);
-        boolean followsFault = processes().followsFault();
-        var process = processes().named(name).group();
-        ProcessChecks.doesNotPrint(
-                processes().named(name).marks().since(theTimeline().now()), length, text);
-        ProcessChecks.isRunning(process);
-        if (followsFault && processes().outputSinceFault(name).text().contains(text)) {
+        boolean followsFault = outputs.get().followsFault();
+        ProcessChecks.doesNotPrint(outputs.get().marksOf(name).since(timeline().now()), length, text);
+        ProcessChecks.isRunning(outputs.get().exitCodeOf(name), outputs.get().outputOfRun(name));
+        if (followsFault && outputSinceFault(name).text().contains(text)) {
             var problem = "%s printed \"%s\" after the fault began, but before this step".formatted(name, text);
             var meant = "the process %s has not printed \"%s\" since the last fault".formatted(name, text);
-            theWarnings().add(problem + ": you probably mean `" + meant + "`");
+            warnings.get().add(problem + ": you probably mean `" + meant + "`");
         }
     }
 
@@ -129,34 +139,34 @@ public final class OutputSteps {
     }
 
     private void prepareAbsenceCheck(String name) {
-        processes().awaitOutput(List.of(name));
-        absenceChecks.putIfAbsent(name, theWarnings().location());
+        outputs.get().awaitOutput(List.of(name));
+        absenceChecks.putIfAbsent(name, warnings.get().location());
     }
 
     /** Output from any time of the scenario shows that the steps can see what a process says. */
     @After
     public void reportSilentProcesses() {
         absenceChecks.forEach((name, location) -> {
-            if (theTimeline().outputSizeAt(name, theTimeline().now()) == 0) {
+            if (timeline().outputSizeAt(name, timeline().now()) == 0) {
                 var problem = name + " printed nothing at all, so this step could not fail";
-                theWarnings().add(location, problem + ": make it log to stdout or stderr, unbuffered");
+                warnings.get().add(location, problem + ": make it log to stdout or stderr, unbuffered");
             }
         });
     }
 
-    private static List<String> inState(List<String> names, ProcessState state) {
+    List<String> inState(List<String> names, ProcessState state) {
         return names.stream().distinct().filter(it -> isInState(it, state)).toList();
     }
 
-    private static boolean isInState(String name, ProcessState state) {
-        theTimeline().showState(name, state);
-        if (!processes().named(name).isRunning()) {
+    private boolean isInState(String name, ProcessState state) {
+        timeline().showState(name, state);
+        if (outputs.get().exitCodeOf(name).isPresent()) {
             return false;
         }
-        var ofThisRun = processes().named(name).group().outputView();
+        var ofThisRun = outputs.get().outputOfRun(name);
         var isIn = state.after(ofThisRun.text());
         if (isIn.isEmpty() && ofThisRun.exceededLimit().isPresent()) {
-            theTimeline().requireComplete(name, Duration.ZERO);
+            timeline().requireComplete(name, Duration.ZERO);
         }
         return isIn.orElse(false);
     }
@@ -165,24 +175,32 @@ public final class OutputSteps {
     private void showMatch(ProcessOutput output, String wanted, Predicate<String> isMatch) {
         var line = output.text().lines().filter(isMatch).findFirst().orElse(wanted);
         if (!line.equals(wanted)) {
-            Objects.requireNonNull(scenario).log(ScenarioHooks.MATCH + TimelineText.shorten(line));
+            log.accept(ScenarioHooks.MATCH + TimelineText.shorten(line));
         }
     }
 
-    private static void warnIfOld(String name, String wanted, Predicate<String> isMatch) {
-        if (processes().named(name).marks().sinceFaultSeries().text().lines().noneMatch(isMatch)) {
-            theWarnings()
+    private void warnIfOld(String name, String wanted, Predicate<String> isMatch) {
+        if (outputs.get().marksOf(name).sinceFaultSeries().text().lines().noneMatch(isMatch)) {
+            warnings.get()
                     .add(("the only match is from before the last fault: you probably mean"
                                     + " `the process %s prints %s since the last fault within ...`")
                             .formatted(name, wanted));
         }
     }
 
-    private static ProcessOutput output(String name) {
-        return processes().named(name).marks().sinceStart();
+    private ProcessOutput output(String name) {
+        return outputs.get().marksOf(name).sinceStart();
     }
 
-    private static RunProcesses processes() {
-        return RunProcesses.as(theOperator());
+    private ProcessOutput outputSinceFault(String name) {
+        return outputs.get().outputSinceFault(name);
+    }
+
+    private Timeline timeline() {
+        return outputs.get().timeline();
+    }
+
+    private BooleanSupplier hasEnded(String name) {
+        return () -> outputs.get().hasEnded(name);
     }
 }

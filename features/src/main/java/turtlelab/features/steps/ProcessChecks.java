@@ -1,6 +1,8 @@
 package turtlelab.features.steps;
 
 import java.time.Duration;
+import java.util.OptionalInt;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.hamcrest.Matcher;
@@ -23,33 +25,41 @@ final class ProcessChecks {
     }
 
     static void isRunning(ProcessGroup process) {
-        var code = process.await(Duration.ZERO);
+        isRunning(process.await(Duration.ZERO), process.outputView());
+    }
+
+    static void isRunning(OptionalInt code, ProcessOutput output) {
         if (code.isPresent()) {
-            throw process.outputView().failure("it has exited with " + code.getAsInt());
+            throw output.failure("it has exited with " + code.getAsInt());
         }
     }
 
-    static void prints(ProcessOutput output, Duration limit, String text, int times) {
+    /** Waits for the text, but no longer than the output can still grow. */
+    static void prints(ProcessOutput output, BooleanSupplier hasEnded, Duration limit, String text, int times) {
         if (text.isEmpty() || times < 1) {
             throw new IllegalArgumentException("this step would always pass: name a text, at least once");
         }
         var literal = Pattern.compile(text, Pattern.LITERAL);
         await(
                 output,
+                hasEnded,
                 limit,
                 it -> literal.matcher(it).results().limit(times).count() == times,
                 "the output does not contain \"%s\"%s".formatted(text, times == 1 ? "" : " " + times + " times"));
     }
 
-    static void printsMatch(ProcessOutput output, Duration limit, String regex) {
+    static void printsMatch(ProcessOutput output, BooleanSupplier hasEnded, Duration limit, String regex) {
         var isMatch = Pattern.compile(regex).asPredicate();
-        await(output, limit, it -> it.lines().anyMatch(isMatch), "no line matches " + regex);
+        await(output, hasEnded, limit, it -> it.lines().anyMatch(isMatch), "no line matches " + regex);
     }
 
-    private static void await(ProcessOutput output, Duration limit, Predicate<String> wanted, String problem) {
+    private static void await(
+            ProcessOutput output, BooleanSupplier hasEnded, Duration limit, Predicate<String> wanted, String problem) {
         Waits.inTime(limit, () -> {
-            if (!Waits.until(limit, () -> wanted.test(output.text()))) {
-                throw output.failure(problem);
+            var _ = Waits.until(limit, () -> wanted.test(output.text()) || hasEnded.getAsBoolean());
+            if (!wanted.test(output.text())) {
+                throw output.failure(
+                        problem + (!limit.isZero() && hasEnded.getAsBoolean() ? ", and it has exited" : ""));
             }
         });
     }

@@ -14,6 +14,7 @@ public final class ProcessSteps {
 
     @StepDoc(
             order = 1,
+            traits = StepDoc.Trait.PLAIN_ACTION,
             value = "Starts it like a command, with endpoints of its own, under a name of your choice."
                     + " It is stopped at the end of the scenario.")
     @When("I start {string} as {process}")

@@ -16,6 +16,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -40,10 +43,12 @@ import turtlelab.features.lab.RunSettings;
 import turtlelab.features.lab.ScenarioLab;
 import turtlelab.features.lab.ScenarioLabHolder;
 import turtlelab.features.lab.ScenarioLabPool;
-import turtlelab.features.timeline.FailureExcerpt;
-import turtlelab.features.timeline.OutageTally;
-import turtlelab.features.timeline.TimelineEvent;
 import turtlelab.labctl.lab.Engine;
+import turtlelab.labctl.timeline.FailureExcerpt;
+import turtlelab.labctl.timeline.OutageTally;
+import turtlelab.labctl.timeline.OutageVerdict;
+import turtlelab.labctl.timeline.TimelineEvent;
+import turtlelab.labctl.timeline.TimelineText;
 
 /** Cucumber hooks that skip scenarios by tag, give actors their abilities, and clean up. */
 public final class ScenarioHooks {
@@ -65,11 +70,15 @@ public final class ScenarioHooks {
     /** The beginning of a log entry with what a process has met in a scenario that passed. */
     public static final String MET = "Outages: ";
 
+    /** The beginning of a log entry with the timeline's file of a scenario that passed. */
+    public static final String TIMELINE = "Timeline: ";
+
     private static final String NEEDS = "@needs-";
     private static final AtomicBoolean CANCELLED = new AtomicBoolean();
 
     private boolean hasSlot;
     private FailureExcerpt.Subject subject = FailureExcerpt.Subject.NONE;
+    private List<OutageVerdict> verdicts = List.of();
     private Duration endedAt = Duration.ZERO;
 
     /** Skips all further steps, after Ctrl-C. */
@@ -134,7 +143,9 @@ public final class ScenarioHooks {
         var step = StepTracker.findStep(theWarnings().stepNumber()).map(PickleStepTestStep::getStep);
         int line = step.isPresent() ? step.get().getLine() : scenario.getLine();
         theWarnings()
-                .beginStep(new FeatureLocations(RunSettings.current().session().folder()).of(scenario.getUri(), line));
+                .beginStep(
+                        new FeatureLocations(RunSettings.current().session().folder()).of(scenario.getUri(), line),
+                        theTimeline().now());
         step.ifPresent(it -> theTimeline().add(TimelineEvent.Kind.STEP, "", it.getKeyword() + it.getText()));
     }
 
@@ -152,7 +163,7 @@ public final class ScenarioHooks {
     }
 
     /** A scenario whose steps have passed can still have lost a process. */
-    @After(order = Integer.MAX_VALUE - 1)
+    @After(order = Integer.MAX_VALUE - 2)
     public void checkProcesses(Scenario scenario) {
         if (!hasSlot || scenario.getStatus() != Status.PASSED) {
             return;
@@ -176,6 +187,7 @@ public final class ScenarioHooks {
         var _ = Thread.interrupted(); // Ctrl-C must not stop the cleanup
         ScenarioLabHolder.current().labIfAny().ifPresent(ScenarioLab::stopObserving);
         endedAt = theTimeline().now();
+        verdicts = ScenarioLabHolder.current().verdicts();
         theTimeline().add("the scenario has ended");
         var processes = RunProcesses.as(theOperator());
         try {
@@ -204,6 +216,7 @@ public final class ScenarioHooks {
                 attachEvidence(scenario);
             } else if (scenario.getStatus() == Status.PASSED) {
                 reportOutages(scenario);
+                keepTimeline(scenario);
             }
         } finally {
             System.clearProperty("ETCDCTL_USER");
@@ -212,14 +225,30 @@ public final class ScenarioHooks {
         }
     }
 
-    private static void reportOutages(Scenario scenario) {
+    /** A search repeats its outages, so each kind of verdict is shown once. The timeline has them all. */
+    private void reportOutages(Scenario scenario) {
         for (var process : RunProcesses.as(theOperator()).all()) {
-            var tally = OutageTally.describe(theTimeline(), process.name());
-            scenario.log(MET + tally);
+            var lines = new ArrayList<>(List.of(OutageTally.describe(theTimeline(), process.name(), verdicts)));
+            var shown = new HashSet<List<Object>>();
+            for (var verdict : verdicts) {
+                if (verdict.process().equals(process.name())
+                        && theWarnings().all().stream().noneMatch(it -> it.endsWith(verdict.describe()))
+                        && shown.add(List.of(verdict.outage().target().kind(), verdict.result()))) {
+                    lines.add(verdict.describe());
+                }
+            }
+            lines.forEach(it -> scenario.log(MET + it));
             Serenity.recordReportData()
                     .withTitle("Outages of " + process.name())
-                    .andContents(tally);
+                    .andContents(String.join("\n", lines));
         }
+    }
+
+    private void keepTimeline(Scenario scenario) throws IOException {
+        var folder = Files.createDirectories(RunSettings.current().evidence().resolveSibling("timelines"));
+        var file = folder.resolve(nameOf(scenario) + ".txt");
+        Files.writeString(file, new TimelineText(theTimeline()).all(true, verdicts));
+        scenario.log(TIMELINE + file);
     }
 
     private void attachEvidence(Scenario scenario) throws IOException {
@@ -227,7 +256,7 @@ public final class ScenarioHooks {
         if (lab.isEmpty()) {
             return;
         }
-        var texts = FailureEvidence.of(lab.get(), scenario.getId(), endedAt);
+        var texts = FailureEvidence.of(lab.get(), scenario.getId(), endedAt, verdicts);
         RunCommands.as(theOperator()).lastOutput().ifPresent(it -> texts.put("command.txt", it));
         for (var process : RunProcesses.as(theOperator()).all()) {
             texts.put(
@@ -246,12 +275,15 @@ public final class ScenarioHooks {
         }
     }
 
-    /** Creates the folder for a scenario's files, named after its feature file and line. */
+    /** Creates the folder for a scenario's files, which is named after its feature file and line. */
     static Path evidenceFolder(Scenario scenario) throws IOException {
+        return Files.createDirectories(RunSettings.current().evidence().resolve(nameOf(scenario)));
+    }
+
+    private static String nameOf(Scenario scenario) {
         var path = scenario.getUri().getSchemeSpecificPart();
         var name = path.substring(path.lastIndexOf('/') + 1).replace(".feature", "");
-        var id = "%s-%d-%s".formatted(name, scenario.getLine(), scenario.getId().substring(0, 4));
-        return Files.createDirectories(RunSettings.current().evidence().resolve(id));
+        return "%s-%d-%s".formatted(name, scenario.getLine(), scenario.getId().substring(0, 4));
     }
 
     @AfterAll

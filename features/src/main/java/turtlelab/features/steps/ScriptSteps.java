@@ -43,6 +43,7 @@ public final class ScriptSteps {
 
     @StepDoc(
             order = 1,
+            traits = StepDoc.Trait.RANDOM_FAULTS,
             value = "Injects faults into the cluster and the running processes, chosen by the run's seed, and heals"
                     + " them. Each process in turn is cut off for a third of this time, at most about a minute.")
     @When("random faults are injected for {duration}")
@@ -52,6 +53,7 @@ public final class ScriptSteps {
 
     @StepDoc(
             order = 2,
+            traits = StepDoc.Trait.RANDOM_FAULTS,
             value = "Adds `client outages`, `process pauses` or `fast clocks`, or several with `and`."
                     + " With client outages, each process gets those that it can meet, after its restarts,"
                     + " and the last one may stay until the lab is healed."
@@ -89,6 +91,7 @@ public final class ScriptSteps {
 
     @StepDoc(
             order = 3,
+            traits = StepDoc.Trait.TAKES_SCRIPT_NAME,
             value = "Runs a built-in script or a file, such as the one that a failure leaves to replay, and heals"
                     + " its faults. It can also `kill`, `stop`, `restart` and `pause` a started process.")
     @When("the fault script {string} is run")
@@ -96,7 +99,7 @@ public final class ScriptSteps {
         createTarget().run(new ScriptCatalog(RunSettings.current().session().folder()).script(name));
     }
 
-    @StepDoc(order = 4, value = "The same with a doc string.")
+    @StepDoc(order = 4, traits = StepDoc.Trait.TAKES_SCRIPT_TEXT, value = "The same with a doc string.")
     @When("this fault script is run:")
     public void runDocString(String text) throws InterruptedException {
         createTarget().run(ScriptParser.parse("the script", text));

@@ -14,8 +14,8 @@ import turtlelab.features.abilities.RunProcesses;
 import turtlelab.features.lab.ScenarioLab;
 import turtlelab.features.lab.ScenarioLabHolder;
 import turtlelab.features.lab.ScenarioWarnings;
-import turtlelab.features.timeline.Timeline;
 import turtlelab.labctl.fault.schedule.ApplicationScript;
+import turtlelab.labctl.timeline.Timeline;
 
 /** The Cucumber parameter types of the steps, and the operator actor. */
 public final class StepParameters {

@@ -8,7 +8,7 @@ import io.cucumber.plugin.event.TestCaseStarted;
 import java.util.ArrayList;
 import java.util.Optional;
 import java.util.stream.Stream;
-import turtlelab.features.timeline.FailureExcerpt;
+import turtlelab.labctl.timeline.FailureExcerpt;
 
 /** A Cucumber plugin that tells the hooks the steps of their scenario, which Cucumber does not pass to them. */
 public final class StepTracker implements ConcurrentEventListener {

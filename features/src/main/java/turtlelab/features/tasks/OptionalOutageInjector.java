@@ -10,9 +10,9 @@ import turtlelab.features.lab.ScenarioLab;
 import turtlelab.labctl.fault.model.Fault;
 import turtlelab.labctl.fault.model.FaultSpec;
 import turtlelab.labctl.fault.outage.ClientProbe;
+import turtlelab.labctl.fault.outage.OutageInjector;
 import turtlelab.labctl.fault.outage.OutageNotMetException;
 import turtlelab.labctl.fault.outage.OutageOptions;
-import turtlelab.labctl.fault.outage.OutageRequirements;
 
 /**
  * An injector for the client outages that are marked {@code if-possible}. A random schedule has all outages for each
@@ -40,7 +40,8 @@ final class OptionalOutageInjector {
                     OutageOptions.defaults().timeout(),
                     it -> isTls ? it.connections() > 0 : !it.lastNode().isEmpty());
         }
-        return lab.allows(outage) && OutageRequirements.concerns(outage.kind(), probe.read(), isTls);
+        return lab.allows(outage)
+                && OutageInjector.concerns(outage.kind().outage().orElseThrow(), probe.read(), isTls);
     }
 
     Optional<Fault> inject(FaultSpec outage) throws InterruptedException {

@@ -4,6 +4,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import turtlelab.labctl.timeline.Timeline;
+import turtlelab.labctl.timeline.TimelineEvent;
+import turtlelab.labctl.timeline.TimelineText;
 
 /** A check of the order of two lines of output, which looks at the timeline from the given time on. */
 public record OrderInvariant(Timeline timeline, Duration since) {

@@ -4,6 +4,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Optional;
 import turtlelab.common.text.GoDuration;
+import turtlelab.labctl.timeline.FaultSpan;
+import turtlelab.labctl.timeline.Timeline;
+import turtlelab.labctl.timeline.TimelineEvent;
 
 /** A writer of a timeline's faults as a script. Its times count from the start of the step that had the first fault. */
 public final class ReplayScript {

@@ -5,7 +5,11 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import turtlelab.features.timeline.ProcessState.Period;
+import turtlelab.labctl.timeline.ProcessState;
+import turtlelab.labctl.timeline.ProcessState.Period;
+import turtlelab.labctl.timeline.Timeline;
+import turtlelab.labctl.timeline.TimelineEvent;
+import turtlelab.labctl.timeline.TimelineText;
 
 /**
  * Checks of how many of these processes were in one state at a time. A failure is marked in the timeline.

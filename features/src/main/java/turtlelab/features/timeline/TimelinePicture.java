@@ -7,6 +7,13 @@ import java.util.Map;
 import java.util.Optional;
 import org.apache.commons.text.StringEscapeUtils;
 import turtlelab.common.text.Printable;
+import turtlelab.labctl.timeline.ClientCall;
+import turtlelab.labctl.timeline.KeyChange;
+import turtlelab.labctl.timeline.Timeline;
+import turtlelab.labctl.timeline.TimelineEvent;
+import turtlelab.labctl.timeline.TimelineText;
+import turtlelab.labctl.timeline.TrafficAnalyzer;
+import turtlelab.labctl.timeline.TrafficFinding;
 
 /**
  * A timeline as SVG, with a lane for the steps and for each process and node. A lane has its states and events at the
@@ -43,7 +50,7 @@ public final class TimelinePicture {
     private TimelinePicture(Timeline timeline, Duration end) {
         this.timeline = timeline;
         this.end = end;
-        findings = TrafficAnalyzer.analyze(timeline);
+        findings = TrafficAnalyzer.analyze(timeline, timeline.now());
         events = timeline.events().stream()
                 .filter(it -> it.at().compareTo(end) <= 0)
                 .toList();

@@ -1,4 +1,4 @@
-/** The record of what happened in a scenario, the invariants over it, and its forms as text, picture and script. */
+/** The checks of a scenario's output on its timeline, and that timeline as a picture and as a script. */
 @NullMarked
 package turtlelab.features.timeline;
 

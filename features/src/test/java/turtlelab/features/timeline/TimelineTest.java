@@ -17,6 +17,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 import turtlelab.common.base.Clock;
 import turtlelab.features.process.LineRecorder;
 import turtlelab.labctl.fault.schedule.ScriptParser;
+import turtlelab.labctl.timeline.FaultSpan;
+import turtlelab.labctl.timeline.ProcessState;
+import turtlelab.labctl.timeline.Timeline;
+import turtlelab.labctl.timeline.TimelineEvent;
+import turtlelab.labctl.timeline.TimelineText;
 
 class TimelineTest {
     private long nanos;
@@ -139,7 +144,7 @@ class TimelineTest {
 
     @Test
     void onlyACheckThatNeedsDiscardedOutputFails() {
-        print(first, "leading" + "\nnoise".repeat(EventLog.MAX_EVENTS));
+        print(first, "leading" + "\nnoise".repeat(100_000));
         print(second, "leading");
         var later = timeline.now();
         print(first, "done");

@@ -43,3 +43,17 @@ Feature: Assertions on output across restarts, and on the values of keys
   Scenario: No value to print
     * I start "sleep 600" as app
     * within 100 ms the process app prints every value under "k/"
+
+  Scenario: A watch on other keys
+    * I start "etcdctl watch --prefix k/" as app
+    * within 30 seconds the process app watches "k/"
+    * within 100 ms the process app watches "other/"
+
+  Scenario: A change that a silent connection holds back
+    * I start "etcdctl watch --prefix k/; sleep 600" as app
+    * within 30 seconds the process app watches "k/"
+    * the keys under "k/" change during every outage
+    * the watches of the process app break
+    * within 30 seconds the process app catches up
+    * the connections of the process app go silent
+    * within 100 ms the process app catches up

@@ -11,6 +11,9 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 
 /** The record of what tests did to a cluster, which is saved with its logs when one fails. */
 final class FailureEvidence {
+    /** labctl writes this file if a test has named a client. */
+    static final String EXPLANATION = "explanation.txt";
+
     private static final int MAX_EVENTS = 10_000;
 
     private final Deque<String> timeline = new ArrayDeque<>();
@@ -33,6 +36,8 @@ final class FailureEvidence {
         var folder =
                 Files.createDirectories(Path.of(System.getProperty("turtlelab.reports", "target/turtlelab"), name));
         Files.write(folder.resolve("fault-timeline.txt"), timeline);
+        Files.deleteIfExists(folder.resolve(EXPLANATION)); // of an earlier run
+        lab.process().request("explain", folder.toAbsolutePath().toString());
         for (var node : lab.values("LAB_NODES")) {
             Files.writeString(
                     folder.resolve(node + ".log"),

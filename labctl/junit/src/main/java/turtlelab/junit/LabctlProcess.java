@@ -22,6 +22,7 @@ final class LabctlProcess {
     private final List<String> command;
     private final Process process;
     private final Path output;
+    private int requests;
 
     private LabctlProcess(List<String> command, Process process, Path output) {
         this.command = command;
@@ -73,6 +74,19 @@ final class LabctlProcess {
         }
         process.destroy();
         throw finish().failure();
+    }
+
+    /** Sends a request to {@code labctl temporary}, and waits until it is done. */
+    synchronized void request(String verb, String argument) {
+        requests++;
+        var line = requests + " " + verb + " " + argument.replaceAll("\\R", " ") + "\n";
+        try {
+            process.getOutputStream().write(line.getBytes(UTF_8));
+            process.getOutputStream().flush();
+        } catch (IOException e) { // it has exited, which the wait reports with its output
+            process.destroy();
+        }
+        awaitOutput(Pattern.compile("(?m)^done " + requests + "$"));
     }
 
     /** Closes its standard input, and waits for its exit. */

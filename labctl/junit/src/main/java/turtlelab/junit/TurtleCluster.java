@@ -2,6 +2,7 @@ package turtlelab.junit;
 
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -57,7 +58,7 @@ public final class TurtleCluster implements BeforeAllCallback, BeforeEachCallbac
      *     --tls} and {@code --set=election-timeout=500}
      */
     public static TurtleCluster of(int nodes, String... options) {
-        var arguments = new ArrayList<>(List.of("temporary", String.valueOf(nodes)));
+        var arguments = new ArrayList<>(List.of("temporary", "--requests", String.valueOf(nodes)));
         arguments.addAll(List.of(options));
         return new TurtleCluster(arguments);
     }
@@ -84,6 +85,7 @@ public final class TurtleCluster implements BeforeAllCallback, BeforeEachCallbac
         if (result.exitCode() != 0 || !found.find()) {
             throw result.failure();
         }
+        lab().process().request("record", "");
         return Stream.of(found.group(1).split(",", -1)).map(URI::create).toList();
     }
 
@@ -131,6 +133,7 @@ public final class TurtleCluster implements BeforeAllCallback, BeforeEachCallbac
     /** Makes labctl log in as root from now on, which client outages need once a test has enabled authentication. */
     public synchronized void useRootPassword(String password) {
         lab = lab().withLogin("root:" + password);
+        lab().process().request("login", "root:" + password);
     }
 
     /** Heals all faults, starts the nodes that are down, and waits until all are healthy. */
@@ -165,6 +168,7 @@ public final class TurtleCluster implements BeforeAllCallback, BeforeEachCallbac
     public void beforeEach(ExtensionContext context) {
         start(context);
         evidence.add("test: " + context.getDisplayName());
+        lab().process().request("test", context.getDisplayName());
     }
 
     @Override
@@ -185,7 +189,12 @@ public final class TurtleCluster implements BeforeAllCallback, BeforeEachCallbac
             return;
         }
         try {
-            System.err.println("Node logs and the fault timeline are in " + evidence.save(running, context));
+            var folder = evidence.save(running, context);
+            var explanation = folder.resolve(FailureEvidence.EXPLANATION);
+            if (Files.exists(explanation)) {
+                System.err.print("The timeline around the failure:\n" + Files.readString(explanation));
+            }
+            System.err.println("Node logs and the fault timeline are in " + folder);
         } catch (IOException e) {
             failure.addSuppressed(e);
         }

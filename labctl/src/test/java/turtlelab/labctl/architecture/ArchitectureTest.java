@@ -2,6 +2,8 @@ package turtlelab.labctl.architecture;
 
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.library.dependencies.SlicesRuleDefinition;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import turtlelab.common.architecture.LayeringRules;
@@ -18,7 +20,7 @@ class ArchitectureTest implements LayeringRules {
                     List.of("slowmotion"),
                     List.of("bench", "check", "compare", "doctor", "install", "quorum", "scenario"),
                     List.of("dns", "discovery", "join", "auto"),
-                    List.of("provider"),
+                    List.of("provider", "timeline"),
                     List.of("fault"),
                     List.of("lab"),
                     List.of("client", "cert", "tools", "debug"),
@@ -29,6 +31,17 @@ class ArchitectureTest implements LayeringRules {
     @Override
     public PackageLayers layers() {
         return LAYERS;
+    }
+
+    @Test
+    void theFaultPackagesHaveNoCycles() {
+        var faults = LAYERS.classes().that(JavaClass.Predicates.resideInAPackage("turtlelab.labctl.fault.."));
+
+        SlicesRuleDefinition.slices()
+                .matching("turtlelab.labctl.(**)")
+                .should()
+                .beFreeOfCycles()
+                .check(faults);
     }
 
     @Test

@@ -60,6 +60,7 @@ class ClientOutagesIT {
         try (var watch = watch(app)) {
             CLUSTER.inject("compact-watches watcher --change-keys Config/");
 
+            assertThat(watch.next()).map(AllKeysWatch.Change::key).containsExactly("Config/outage-0");
             assertThatThrownBy(watch::next).isInstanceOf(IOException.class);
         }
         assertThat(app.keys().under("Config/"))
@@ -70,17 +71,25 @@ class ClientOutagesIT {
     }
 
     @Test
+    void aClientThatDiscoversTheMembersIsGivenItsOwnEndpoints() throws Exception {
+        var own = CLUSTER.endpoints("explorer").getFirst().toString();
+
+        assertThat(connect("explorer").members().getFirst().clientUrls()).containsExactly(own);
+    }
+
+    @Test
     void aSilentConnectionHoldsItsEventsBackWhileANewOneWorks() throws Exception {
         var app = connect("quiet");
         try (var old = watch(app);
                 var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            var held = threads.submit(old::next);
             CLUSTER.inject("silence quiet --change-keys quiet/");
+            assertThat(old.next()).map(AllKeysWatch.Change::key).containsExactly("quiet/outage-0");
+            var held = threads.submit(old::next);
 
             watch(app).close();
             assertThat(held).isNotDone();
             CLUSTER.heal();
-            assertThat(held.get()).isNotEmpty();
+            assertThat(held.get().getFirst().value()).as("the deletion").isEmpty();
         }
     }
 

@@ -10,6 +10,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -19,6 +20,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import turtlelab.common.base.Json;
 import turtlelab.common.base.TestTimeouts;
+import turtlelab.common.client.AllKeysWatch;
+import turtlelab.common.client.GatewayCluster;
 import turtlelab.common.client.RangeQuery;
 import turtlelab.common.fixture.BuiltPrograms;
 import turtlelab.drivers.exec.FileTree;
@@ -84,10 +87,16 @@ class TurtleClusterIT {
     }
 
     @Test
-    void aFailedTestKeepsLogsAndItsTimeline(TestInfo test) throws IOException {
+    void aFailedTestKeepsLogsAndItsTimeline(TestInfo test) throws Exception {
         var reports = Path.of("target/turtlelab");
         FileTree.remove(reports);
         CLUSTER.inject("delay turtle2 1ms");
+        var watcher = new GatewayCluster(
+                List.of(CLUSTER.endpoints("watcher").getFirst().toString()), TestTimeouts.ofSeconds(60));
+        try (var watch = new AllKeysWatch(watcher, 0)) {
+            assertThat(watch.next()).isEmpty();
+            CLUSTER.inject("break-watches watcher --change-keys config/");
+        }
         var answers = Map.of(
                 "getExecutionException",
                 Optional.of(new AssertionError()),
@@ -106,6 +115,10 @@ class TurtleClusterIT {
         var folder = reports.resolve("TurtleClusterIT.aFailedTestKeepsLogsAndItsTimeline-00000d1b");
         assertThat(folder.resolve("turtle3.log")).content().contains("listening for");
         assertThat(folder.resolve("fault-timeline.txt")).content().contains("delay turtle2 1ms");
+        assertThat(folder.resolve("explanation.txt"))
+                .content()
+                .contains("watcher did not recover from `break-watches watcher", "never received or read 6 changes");
+        assertThat(folder.resolve("timeline.txt")).content().contains("watch * from now: created");
     }
 
     @Test

@@ -97,7 +97,8 @@ class CompatibilityIT {
                     .asText();
             var watch = HttpRequest.newBuilder(URI.create(endpoint + "/v3/watch"))
                     .timeout(TestTimeouts.ofSeconds(60))
-                    .POST(HttpRequest.BodyPublishers.ofString("{\"create_request\":{\"key\":\"YQ==\"}}"))
+                    .POST(HttpRequest.BodyPublishers.ofString(
+                            "{\"create_request\":{\"key\":\"YQ==\",\"range_end\":\"eg==\"}}"))
                     .build();
 
             for (var outage : List.of("outage-1.jsonl", "outage-2.jsonl")) {

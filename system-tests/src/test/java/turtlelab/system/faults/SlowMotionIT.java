@@ -46,7 +46,7 @@ import turtlelab.common.labcontrol.LabSocket;
 import turtlelab.common.labcontrol.LongPoll;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.labctl.fault.FaultInjector;
-import turtlelab.labctl.fault.daemon.RelayControlClient;
+import turtlelab.labctl.fault.control.RelayControlClient;
 import turtlelab.labctl.fault.model.FaultSpec;
 import turtlelab.labctl.fault.relay.MessageEvent;
 import turtlelab.labctl.lab.Engine;

@@ -9,7 +9,7 @@ import turtlelab.common.base.Clock;
 import turtlelab.common.base.Deadline;
 import turtlelab.common.labclock.ClockSpeed;
 import turtlelab.common.labclock.RaftStatusReport;
-import turtlelab.labctl.fault.daemon.RelayControlClient;
+import turtlelab.labctl.fault.control.RelayControlClient;
 import turtlelab.labctl.fault.relay.MessageEvent;
 import turtlelab.labctl.fault.relay.MessageHoldQueue;
 

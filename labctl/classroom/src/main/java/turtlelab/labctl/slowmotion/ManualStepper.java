@@ -13,7 +13,7 @@ import turtlelab.common.base.Deadline;
 import turtlelab.common.labclock.ClockSpeed;
 import turtlelab.common.labclock.RaftStatusReport;
 import turtlelab.drivers.exec.LabException;
-import turtlelab.labctl.fault.daemon.RelayControlClient;
+import turtlelab.labctl.fault.control.RelayControlClient;
 import turtlelab.labctl.fault.relay.MessageEvent;
 
 /**

@@ -12,7 +12,7 @@ import turtlelab.classroom.event.LabEvent;
 import turtlelab.classroom.event.LabEventSource;
 import turtlelab.common.labclock.ClockSpeed;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.labctl.fault.daemon.RelayControlClient;
+import turtlelab.labctl.fault.control.RelayControlClient;
 import turtlelab.labctl.fault.relay.MessageEvent;
 import turtlelab.labctl.fault.relay.RelayLink;
 import turtlelab.labctl.fault.relay.TrafficObserver;

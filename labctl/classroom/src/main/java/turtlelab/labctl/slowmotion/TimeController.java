@@ -15,7 +15,7 @@ import turtlelab.common.labclock.RaftStatusReport;
 import turtlelab.common.labcontrol.LabSocket;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabException;
-import turtlelab.labctl.fault.daemon.RelayControlClient;
+import turtlelab.labctl.fault.control.RelayControlClient;
 import turtlelab.labctl.fault.relay.MessageEvent;
 import turtlelab.labctl.lab.LiveLab;
 

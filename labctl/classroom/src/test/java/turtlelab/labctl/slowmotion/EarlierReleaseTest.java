@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import turtlelab.common.labcontrol.ControlSocketServer;
 import turtlelab.common.labcontrol.LabSocket;
-import turtlelab.labctl.fault.daemon.RelayControlClient;
+import turtlelab.labctl.fault.control.RelayControlClient;
 import turtlelab.labctl.lab.FaultDaemonProcess;
 import turtlelab.labctl.lab.LabFolder;
 

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -93,10 +94,24 @@ public record ClientEndpoints(LiveLab lab) {
         }
         lab.faultDaemon().ensureRunning();
         awaitOpen(own);
-        var scheme = lab.spec().tls() ? "https" : "http";
-        return own.values().stream()
-                .map(it -> "%s://%s:%d".formatted(scheme, it.getHostString(), it.getPort()))
-                .collect(Collectors.joining(","));
+        return own.values().stream().map(this::toUrl).collect(Collectors.joining(","));
+    }
+
+    private String toUrl(InetSocketAddress address) {
+        return "%s://%s:%d".formatted(lab.spec().tls() ? "https" : "http", address.getHostString(), address.getPort());
+    }
+
+    /** The client's own URLs, by those that the nodes advertise. */
+    public Map<String, String> mapAdvertisedUrls(String client) {
+        var urls = new HashMap<String, String>();
+        for (var endpoint : all()) {
+            for (var node : lab.spec().nodes()) {
+                if (endpoint.client().equals(client) && endpoint.node().equals(node.name())) {
+                    urls.put(lab.urls(node).client(), toUrl(address(node, endpoint.port())));
+                }
+            }
+        }
+        return urls;
     }
 
     /** Closes the endpoints of these clients. */

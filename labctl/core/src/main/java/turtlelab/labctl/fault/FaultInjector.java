@@ -16,7 +16,8 @@ import turtlelab.drivers.machine.MachineDriver;
 import turtlelab.labctl.fault.model.Fault;
 import turtlelab.labctl.fault.model.FaultKind;
 import turtlelab.labctl.fault.model.FaultSpec;
-import turtlelab.labctl.fault.outage.ClientOutage;
+import turtlelab.labctl.fault.outage.OutageFaults;
+import turtlelab.labctl.fault.outage.OutageInjector;
 import turtlelab.labctl.fault.outage.OutageOptions;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.render.ProgressReporter;
@@ -81,23 +82,33 @@ public final class FaultInjector {
     private Fault addOutage(FaultSpec spec, boolean force, OutageOptions options, UnaryOperator<Fault> modifier)
             throws InterruptedException {
         new SupportedFaults(lab).require(spec);
-        var outage = ClientOutage.prepare(lab, spec, options);
-        var fault = add(outage.linkFault(), force || spec.isForced(), (Fault it) -> modifier.apply(outage.label(it)));
-        boolean stays = false;
-        try {
-            outage.complete();
-            stays = !spec.kind().isInstant();
-        } finally {
-            if (!stays) {
-                heal(it -> it.id() == fault.id());
+        return OutageInjector.inject(lab, spec, options, new OutageFaults() {
+            @Override
+            public Fault add(FaultSpec linkFault, UnaryOperator<Fault> label) throws InterruptedException {
+                return FaultInjector.this.add(
+                        linkFault, force || spec.isForced(), (Fault it) -> modifier.apply(label.apply(it)));
             }
-        }
-        outage.awaitAftermath();
-        if (spec.duration().isEmpty()) {
-            return fault;
-        }
+
+            @Override
+            public void heal(Fault fault) throws InterruptedException {
+                FaultInjector.this.heal(it -> it.id() == fault.id());
+            }
+
+            @Override
+            public Fault endAfter(Fault fault, Duration length) throws InterruptedException {
+                return FaultInjector.this.endAfter(fault, length);
+            }
+
+            @Override
+            public void note(String text) {
+                progress.note(text);
+            }
+        });
+    }
+
+    Fault endAfter(Fault fault, Duration length) throws InterruptedException {
         try (var _ = FaultLock.acquire(lab)) {
-            var timed = fault.endingAt(FaultStore.now() + spec.duration().get().toMillis());
+            var timed = fault.endingAt(FaultStore.now() + length.toMillis());
             store.change(all -> all.map(it -> it.equals(fault) ? timed : it));
             return timed;
         }

@@ -194,6 +194,10 @@ public final class LiveLab {
         return new LiveLab(other, folder, driver, host);
     }
 
+    public LiveLab withLogin(String userAndPassword) {
+        return new LiveLab(spec, folder, driver, new HostContext(programs(), time(), userAndPassword, host.loopback()));
+    }
+
     /**
      * Changes the configuration of an existing lab; nodes apply them at their next start. The
      * record is written last, so an interrupted change can be repeated.

@@ -2,6 +2,7 @@ package turtlelab.labctl.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import turtlelab.labctl.fault.model.Fault;
 import turtlelab.labctl.fault.model.FaultSpec;
@@ -13,6 +14,17 @@ import turtlelab.labctl.provider.LabProvider;
 class FaultInjectorTest extends FakeLabFixture {
     private Fault inject(String spec) throws InterruptedException {
         return provider.faults().add(FaultSpec.parse(spec), false);
+    }
+
+    @Test
+    void anEndThatIsSetAfterTheInjectionIsStored() throws Exception {
+        up(3);
+        var fault = provider.faults().add(FaultSpec.parse("kill turtle2"), false);
+
+        var timed = provider.faults().endAfter(fault, Duration.ofHours(1));
+
+        assertThat(timed.until() - fault.since()).isBetween(3_600_000L, 7_200_000L);
+        assertThat(provider.faults().active()).containsExactly(timed);
     }
 
     @Test

@@ -77,8 +77,14 @@ final class FaultAddCommand implements Callable<Integer> {
     @Option(
             names = "--change-keys",
             paramLabel = "PREFIX",
-            description = "Create and update keys with this prefix during an outage of a CLIENT.")
+            description = "Change keys with this prefix during an outage of a CLIENT.")
     private @Nullable String changedPrefix;
+
+    @Option(
+            names = "--write-to",
+            paramLabel = "PREFIX",
+            description = "Make lose-response wait for a write to a key with this prefix.")
+    private @Nullable String writtenPrefix;
 
     @Option(names = "--force", description = "Do not ask before causing quorum loss.")
     private boolean force;
@@ -107,6 +113,7 @@ final class FaultAddCommand implements Callable<Integer> {
                 + formatOption("jitter", jitter)
                 + formatOption("every", every)
                 + formatOption("change-keys", changedPrefix)
+                + formatOption("write-to", writtenPrefix)
                 + (clients ? " --clients" : ""));
         var streams = options.session().streams();
         var provider = LabProvider.of(options.existing(), ProgressReporter.ofNotes(streams.err()::println));

@@ -1,6 +1,5 @@
 package turtlelab.labctl.cli.lifecycle;
 
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.List;
 import java.util.Locale;
@@ -56,6 +55,10 @@ public final class TemporaryCommand implements Callable<Integer> {
     @Option(names = "--json", description = "Print the variables as one line of JSON.")
     private boolean json;
 
+    /** For the JUnit extension. */
+    @Option(names = "--requests", hidden = true)
+    private boolean takesRequests;
+
     @Override
     public Integer call() throws InterruptedException {
         var template = temporary.template(options, count.or(nodes));
@@ -77,14 +80,22 @@ public final class TemporaryCommand implements Callable<Integer> {
                 streams.out().println();
             }
             streams.out().flush();
-            awaitEnd(streams.in());
+            awaitEnd(() -> {
+                if (takesRequests) {
+                    new ExtensionRequests(lab.live(), streams.out()).serve(streams.in());
+                }
+                return streams.in().transferTo(OutputStream.nullOutputStream());
+            });
         }
         return ExitCodes.OK;
     }
 
     /** Reads on another thread, since Ctrl-C cannot interrupt a read. */
-    private static void awaitEnd(InputStream in) throws InterruptedException {
-        var reader = new FutureTask<>(() -> in.transferTo(OutputStream.nullOutputStream()));
-        Thread.ofPlatform().daemon().name("stdin").start(reader).join();
+    private static void awaitEnd(Callable<Long> reader) throws InterruptedException {
+        Thread.ofPlatform()
+                .daemon()
+                .name("stdin")
+                .start(new FutureTask<>(reader))
+                .join();
     }
 }

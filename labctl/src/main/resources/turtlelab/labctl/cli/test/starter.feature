@@ -8,7 +8,7 @@ Feature: My application under faults
       | config/colour | red |
     And the keys under "config/" change during every outage
     And I start "while :; do etcdctl watch --prefix --rev 1 config/; etcdctl get --prefix config/; done" as app
-    And the process app prints "red" within 20 seconds
+    And the process app watches "config/" within 20 seconds
 
   Scenario: It sees a change after the leader has crashed
     When the leader is killed
@@ -17,11 +17,12 @@ Feature: My application under faults
 
   Scenario Outline: It catches up when <outage>
     When <outage>
-    Then the process app prints every value under "config/" within 60 seconds
+    Then the process app catches up within 60 seconds
 
     Examples:
       | outage                                                  |
       | the watches of the process app break                    |
+      | the watches of the process app break twice              |
       | the watches of the process app fall behind a compaction |
       | the member of the process app is isolated               |
       | the connections of the process app go silent            |

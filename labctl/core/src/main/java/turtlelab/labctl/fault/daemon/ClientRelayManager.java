@@ -4,12 +4,13 @@ import java.io.IOException;
 import java.net.StandardProtocolFamily;
 import java.nio.channels.ServerSocketChannel;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SplittableRandom;
-import java.util.stream.Stream;
 import turtlelab.common.base.Clock;
 import turtlelab.common.base.IoErrors;
 import turtlelab.drivers.api.NodeSpec;
@@ -17,10 +18,12 @@ import turtlelab.labctl.fault.ClientEndpoints;
 import turtlelab.labctl.fault.model.EffectiveFaults;
 import turtlelab.labctl.fault.model.Fault;
 import turtlelab.labctl.fault.model.FaultKind;
+import turtlelab.labctl.fault.model.OutageKind;
 import turtlelab.labctl.fault.relay.LinkFaultTable;
 import turtlelab.labctl.fault.relay.MessageHoldQueue;
 import turtlelab.labctl.fault.relay.Relay;
 import turtlelab.labctl.fault.relay.RelayLink;
+import turtlelab.labctl.fault.traffic.ClientFaults;
 import turtlelab.labctl.fault.traffic.TrafficRecorder;
 import turtlelab.labctl.lab.LiveLab;
 
@@ -39,6 +42,7 @@ final class ClientRelayManager {
 
     private boolean hasStartingNodes;
     private List<Fault> breaking = List.of();
+    private List<ClientEndpoints.Endpoint> mapped = List.of();
 
     ClientRelayManager(MessageHoldQueue holdQueue, TrafficRecorder traffic) {
         this.traffic = traffic;
@@ -58,6 +62,10 @@ final class ClientRelayManager {
         var names =
                 wanted.stream().map(ClientEndpoints.Endpoint::client).distinct().toList();
         traffic.retainClients(names);
+        if (!wanted.equals(mapped)) { // it reads the nodes' settings
+            names.forEach(it -> traffic.setEndpoints(it, clients.mapAdvertisedUrls(it)));
+            mapped = wanted;
+        }
         applyOutages(names, effective);
         faultTable.set(effective.linkFaults());
         var due = resets.takeDue(effective);
@@ -79,15 +87,9 @@ final class ClientRelayManager {
 
     /** Must precede the end of a cut, so that the events that it has held back are lost and not delivered. */
     private void applyOutages(List<String> clients, EffectiveFaults effective) {
-        for (var client : clients) {
-            traffic.setFaults(
-                    client,
-                    findLatest(effective, FaultKind.SILENCE, client),
-                    findLatest(effective, FaultKind.LOSE_RESPONSE, client));
-        }
-        faultTable.wakeConnections();
-        var active = Stream.of(FaultKind.BREAK_WATCHES, FaultKind.COMPACT_WATCHES)
-                .flatMap(effective::of)
+        var active = effective.faults().stream()
+                .filter(it ->
+                        it.kind().outage().filter(OutageKind::breaksWatches).isPresent())
                 .toList();
         for (var fault : breaking) {
             if (!active.contains(fault)) {
@@ -95,15 +97,25 @@ final class ClientRelayManager {
             }
         }
         breaking = active;
+        for (var client : clients) {
+            var losing = findLatest(effective, FaultKind.LOSE_RESPONSE, client);
+            var faults = new ClientFaults(
+                    findLatest(effective, FaultKind.SILENCE, client)
+                            .map(Fault::id)
+                            .orElse(0),
+                    losing.map(Fault::id).orElse(0),
+                    losing.map(Fault::writtenPrefix).orElse(""),
+                    findLatest(effective, FaultKind.BREAK_TWICE, client).isPresent());
+            traffic.setFaults(client, faults);
+            if (traffic.takeReset(client)) {
+                open.forEach((endpoint, relay) -> relay.reset(List.of(new RelayLink(client, endpoint.node()))));
+            }
+        }
+        faultTable.wakeConnections();
     }
 
-    private static int findLatest(EffectiveFaults effective, FaultKind kind, String client) {
-        return effective
-                .of(kind)
-                .filter(it -> it.touches(client))
-                .mapToInt(Fault::id)
-                .max()
-                .orElse(0);
+    private static Optional<Fault> findLatest(EffectiveFaults effective, FaultKind kind, String client) {
+        return effective.of(kind).filter(it -> it.touches(client)).max(Comparator.comparingInt(Fault::id));
     }
 
     private void reconcile(ClientEndpoints clients, NodeSpec node, List<ClientEndpoints.Endpoint> endpoints)

@@ -12,6 +12,7 @@ import turtlelab.common.labcontrol.ControlSocketServer;
 import turtlelab.common.labcontrol.LabSocket;
 import turtlelab.common.labcontrol.LongPoll;
 import turtlelab.common.labcontrol.ResetRequest;
+import turtlelab.labctl.fault.control.RelayControlClient;
 import turtlelab.labctl.fault.relay.MessageHoldQueue;
 import turtlelab.labctl.fault.relay.TrafficObserver;
 import turtlelab.labctl.fault.traffic.TrafficRecorder;
@@ -81,6 +82,10 @@ final class RelayControlHandler implements ControlSocketServer.Handler {
     private boolean execute(String[] args) {
         switch (args[0]) {
             case RelayControlClient.FORGET_SESSION -> traffic.forgetSession(args[1]);
+            case RelayControlClient.RESET_CLIENT -> {
+                traffic.requestReset(args[1]);
+                timer.wake();
+            }
             case RelayControlClient.STATE -> {}
             case RelayControlClient.SET_SPEED -> holdQueue.set(ClockSpeed.valueOf(args[1]), nanos(args[2]));
             case RelayControlClient.FAST_FORWARD -> holdQueue.fastForward(nanos(args[1]), Long.parseLong(args[2]));

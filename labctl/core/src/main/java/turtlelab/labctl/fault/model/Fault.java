@@ -14,6 +14,7 @@ import turtlelab.labctl.fault.relay.RelayLink;
  * @param words a human-readable description
  * @param hidden whether it belongs to an incident and is omitted from listings
  * @param healError why healing failed or was deferred; otherwise empty
+ * @param writtenPrefix the keys whose write is to lose its response; empty for any, and for other kinds
  */
 public record Fault(
         int id,
@@ -27,7 +28,10 @@ public record Fault(
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean hidden,
 
         @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
-        String healError) {
+        String healError,
+
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+        String writtenPrefix) {
 
     public static final long FOREVER = Long.MAX_VALUE;
 
@@ -60,12 +64,12 @@ public record Fault(
             Intensity dose,
             long since,
             long until) {
-        this(id, kind, words, nodes, links, dose, since, until, false, "");
+        this(id, kind, words, nodes, links, dose, since, until, false, "", "");
     }
 
     /** Returns a hidden copy. */
     public Fault hide() {
-        return new Fault(id, kind, words, nodes, links, dose, since, until, true, healError);
+        return new Fault(id, kind, words, nodes, links, dose, since, until, true, healError, writtenPrefix);
     }
 
     /** Whether it is a fault of this node, or of this node's links and no others. */
@@ -92,12 +96,12 @@ public record Fault(
 
     /** Returns a copy that is expired regardless of the clock. */
     public Fault expired() {
-        return new Fault(id, kind, words, nodes, links, dose, since, HEALING, hidden, "");
+        return new Fault(id, kind, words, nodes, links, dose, since, HEALING, hidden, "", writtenPrefix);
     }
 
     /** Returns a copy that records a failed or deferred heal. */
     public Fault withHealError(String error) {
-        return new Fault(id, kind, words, nodes, links, dose, since, HEALING, hidden, error);
+        return new Fault(id, kind, words, nodes, links, dose, since, HEALING, hidden, error, writtenPrefix);
     }
 
     public boolean hasHealError() {
@@ -111,19 +115,26 @@ public record Fault(
 
     /** The same timed fault, with its duration counted from this moment. */
     public Fault startingAt(long now) {
-        return new Fault(id, kind, words, nodes, links, dose, now, now + until - since, hidden, healError);
+        return new Fault(
+                id, kind, words, nodes, links, dose, now, now + until - since, hidden, healError, writtenPrefix);
     }
 
     /** Returns a copy that expires at this time. */
     public Fault endingAt(long time) {
-        return new Fault(id, kind, words, nodes, links, dose, since, time, hidden, healError);
+        return new Fault(id, kind, words, nodes, links, dose, since, time, hidden, healError, writtenPrefix);
     }
 
     /** This isolation of a member as an outage of its client, which is listed in place of a node. */
     public Fault asOutageOf(String client, String member) {
         var outage = FaultKind.ISOLATE_MEMBER;
         var text = "%s %s (%s)".formatted(outage.label(), client, member);
-        return new Fault(id, outage, text, List.of(client), links, dose, since, until, hidden, healError);
+        return new Fault(
+                id, outage, text, List.of(client), links, dose, since, until, hidden, healError, writtenPrefix);
+    }
+
+    /** Returns a copy that waits for a write to keys with this prefix. */
+    public Fault writingTo(String prefix) {
+        return new Fault(id, kind, words, nodes, links, dose, since, until, hidden, healError, prefix);
     }
 
     /** The number of whole periods since a periodic fault began. */

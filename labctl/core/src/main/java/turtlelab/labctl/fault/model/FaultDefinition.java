@@ -20,6 +20,7 @@ final class FaultDefinition {
     FaultUnit unit = FaultUnit.NONE;
     Optional<String> label = Optional.empty();
     Optional<String> alias = Optional.empty();
+    Optional<OutageKind> outage = Optional.empty();
     FaultRequirement requirement;
     FaultAction action = FaultAction.NONE;
     Function<Fault.Intensity, LinkFaults> onLinks = _ -> LinkFaults.CUT;
@@ -27,8 +28,6 @@ final class FaultDefinition {
 
     /** What sets a kind apart from others of its effect. */
     enum Trait {
-        /** It takes one named client, and follows that client's traffic. */
-        CLIENT_OUTAGE,
         /** It takes {@code --every}, and is active in every other period. */
         PERIODIC,
         /** It is over as soon as it is injected. */
@@ -64,10 +63,10 @@ final class FaultDefinition {
     }
 
     /** Begins the definition of an outage. A named client's relay is on this host, so any driver supports it. */
-    static FaultDefinition clientOutage(String description) {
-        return define(FaultKind.Effect.DROP, "CLIENT", description)
-                .with(Trait.CLIENT_OUTAGE)
-                .needing(FaultRequirement.NONE);
+    static FaultDefinition clientOutage(OutageKind outage, String description) {
+        var definition = define(FaultKind.Effect.DROP, "CLIENT", description).needing(FaultRequirement.NONE);
+        definition.outage = Optional.of(outage);
+        return definition;
     }
 
     FaultDefinition in(FaultUnit other) {

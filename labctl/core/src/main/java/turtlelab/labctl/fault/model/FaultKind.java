@@ -4,6 +4,7 @@ import static turtlelab.labctl.fault.model.FaultDefinition.clientOutage;
 import static turtlelab.labctl.fault.model.FaultDefinition.define;
 
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Stream;
 import turtlelab.common.labcontrol.NodeFaults;
 import turtlelab.labctl.fault.action.FaultAction;
@@ -92,14 +93,24 @@ public enum FaultKind {
     DNS_WRONG(define(Effect.DNS, "", "names resolve to a dead address")),
     DNS_SLOW(define(Effect.DNS, "2s", "responses are delayed").in(FaultUnit.TIME)),
     DNS_MISSING(define(Effect.DNS, "", "queries are dropped")),
-    EXPIRE_LEASES(clientOutage("cut off until its leases have expired").with(Trait.INSTANT)),
-    BREAK_WATCHES(clientOutage("loses its connections while keys change").with(Trait.INSTANT)),
-    COMPACT_WATCHES(clientOutage("the same, and the history is compacted").with(Trait.INSTANT, Trait.IRREVERSIBLE)),
-    ISOLATE_MEMBER(clientOutage("the member that serves it is isolated").needing(FaultRequirement.FIREWALL_OR_RELAY)),
-    SILENCE(clientOutage("its open connections carry nothing").onLinks(_ -> LinkFaults.NONE)),
-    LOSE_RESPONSE(
-            clientOutage("its next write gets no response").with(Trait.INSTANT).onLinks(_ -> LinkFaults.NONE)),
-    INVALIDATE_TOKEN(clientOutage("its auth token is refused").with(Trait.INSTANT, Trait.IRREVERSIBLE));
+    EXPIRE_LEASES(clientOutage(OutageKind.EXPIRE_LEASES, "cut off until its leases have expired")
+            .with(Trait.INSTANT)),
+    BREAK_WATCHES(clientOutage(OutageKind.BREAK_WATCHES, "loses its connections while keys change")
+            .with(Trait.INSTANT)),
+    COMPACT_WATCHES(clientOutage(OutageKind.COMPACT_WATCHES, "the same, and the history is compacted")
+            .with(Trait.INSTANT, Trait.IRREVERSIBLE)),
+    ISOLATE_MEMBER(clientOutage(OutageKind.ISOLATE_MEMBER, "the member that serves it is isolated")
+            .needing(FaultRequirement.FIREWALL_OR_RELAY)),
+    SILENCE(clientOutage(OutageKind.SILENCE, "its open connections carry nothing")
+            .onLinks(_ -> LinkFaults.NONE)),
+    LOSE_RESPONSE(clientOutage(OutageKind.LOSE_RESPONSE, "its next write gets no response")
+            .with(Trait.INSTANT)
+            .onLinks(_ -> LinkFaults.NONE)),
+    INVALIDATE_TOKEN(clientOutage(OutageKind.INVALIDATE_TOKEN, "its auth token is refused")
+            .with(Trait.INSTANT, Trait.IRREVERSIBLE)),
+    BREAK_TWICE(clientOutage(OutageKind.BREAK_WATCHES_TWICE, "its watches break again as they resume")
+            .with(Trait.INSTANT)
+            .onLinks(_ -> LinkFaults.NONE));
 
     /** The mechanism that implements a fault. */
     public enum Effect {
@@ -166,7 +177,11 @@ public enum FaultKind {
 
     /** Whether it is an outage of one named client, whose injection lasts until the client has met it. */
     public boolean isClientOutage() {
-        return has(Trait.CLIENT_OUTAGE);
+        return outage().isPresent();
+    }
+
+    public Optional<OutageKind> outage() {
+        return definition.outage;
     }
 
     public boolean isLinkFault() {

@@ -25,8 +25,10 @@ public record FaultSpec(
     public static final String IF_POSSIBLE = "if-possible";
 
     private static final String CHANGE_KEYS = "change-keys";
+    private static final String WRITE_TO = "write-to";
+    private static final Set<String> PREFIX_OPTIONS = Set.of(CHANGE_KEYS, WRITE_TO);
     private static final List<String> OPTIONS =
-            List.of("for", "every", "jitter", "one-way", "clients", "force", CHANGE_KEYS, IF_POSSIBLE);
+            List.of("for", "every", "jitter", "one-way", "clients", "force", CHANGE_KEYS, WRITE_TO, IF_POSSIBLE);
     private static final Pattern OPTION =
             Pattern.compile("(?i)[\\s,]+(?:--|(?=(?:%s)(?:[\\s,]|$)))".formatted(String.join("|", OPTIONS)));
     private static final Pattern AMOUNT = Pattern.compile("(?<=^|\\s)[-+]?\\d\\S*");
@@ -69,7 +71,7 @@ public record FaultSpec(
             var tokens = (part + " ").split("[\\s=]", 2);
             var name = InvalidFaultException.oneOf("option", tokens[0].toLowerCase(Locale.ROOT), OPTIONS);
             var value = tokens[1].strip();
-            options.put(name, name.equals(CHANGE_KEYS) ? value : value.toLowerCase(Locale.ROOT));
+            options.put(name, PREFIX_OPTIONS.contains(name) ? value : value.toLowerCase(Locale.ROOT));
         }
         return options;
     }
@@ -93,6 +95,7 @@ public record FaultSpec(
         boolean fits = switch (name) {
             case "for" -> !kind.isInstant();
             case CHANGE_KEYS -> kind.isClientOutage();
+            case WRITE_TO -> kind == FaultKind.LOSE_RESPONSE;
             case IF_POSSIBLE -> kind.isClientOutage() && value.isEmpty();
             case "every" -> kind.isPeriodic();
             case "jitter" -> kind == FaultKind.DELAY;
@@ -104,8 +107,8 @@ public record FaultSpec(
             throw new InvalidFaultException(
                     "%s takes no --%s %s".formatted(spelling, name, value).strip());
         }
-        if (name.equals(CHANGE_KEYS) && value.isEmpty()) {
-            throw new InvalidFaultException("--change-keys needs a prefix, such as config/");
+        if (PREFIX_OPTIONS.contains(name) && value.isEmpty()) {
+            throw new InvalidFaultException("--" + name + " needs a prefix, such as config/");
         }
         if (name.equals("one-way")) {
             InvalidFaultException.oneOf("direction", value, List.of("in", "out"));
@@ -136,6 +139,20 @@ public record FaultSpec(
     /** The prefix under which labctl changes keys during a client outage. */
     public Optional<String> changedPrefix() {
         return Optional.ofNullable(options.get(CHANGE_KEYS));
+    }
+
+    /** The prefix of the keys whose write loses its response; empty for any write. */
+    public String writtenPrefix() {
+        return options.getOrDefault(WRITE_TO, "");
+    }
+
+    /** This fault for a write to keys with this prefix. */
+    public FaultSpec writingTo(String prefix) {
+        var all = new TreeMap<>(options);
+        all.put(WRITE_TO, prefix);
+        var spec = new FaultSpec(kind, spelling, groups, amount, all);
+        spec.check();
+        return spec;
     }
 
     public boolean isOptional() {

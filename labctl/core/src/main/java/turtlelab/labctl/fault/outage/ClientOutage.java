@@ -1,53 +1,52 @@
 package turtlelab.labctl.fault.outage;
 
+import java.util.List;
+import java.util.Optional;
 import turtlelab.labctl.fault.model.Fault;
-import turtlelab.labctl.fault.model.FaultSpec;
-import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.fault.model.OutageKind;
+import turtlelab.labctl.fault.traffic.ClientState;
+import turtlelab.labctl.fault.traffic.TrafficEvent.Kind;
 
-/**
- * One outage of a named client. The injector adds its link fault, lets it complete, and heals it unless it lasts. Each
- * wait throws {@link OutageNotMetException} if the client does not meet the outage.
- */
-public abstract class ClientOutage {
-    final OutageContext context;
-
-    ClientOutage(OutageContext context) {
-        this.context = context;
-    }
-
-    /** Waits until the client has what this outage needs. */
-    public static ClientOutage prepare(LiveLab lab, FaultSpec spec, OutageOptions options) throws InterruptedException {
-        var context = new OutageContext(lab, spec, options, new OutageCluster(lab));
-        var kind = spec.kind();
-        boolean isTls = lab.spec().tls();
-        if (isTls && OutageRequirements.needsTraffic(kind)) {
-            throw context.notMet("it needs the client's requests, which TLS hides", "run it on a lab without TLS");
-        }
-        var state = context.await(it -> OutageRequirements.findLack(kind, it, isTls));
+/** One kind of outage of a named client: what it needs, and how it is injected. An instance has no state. */
+sealed interface ClientOutage
+        permits BreakOutage,
+                CompactionOutage,
+                DoubleBreakOutage,
+                LeaseOutage,
+                MemberOutage,
+                ResponseOutage,
+                SilenceOutage,
+                TokenOutage {
+    static ClientOutage of(OutageKind kind) {
         return switch (kind) {
-            case EXPIRE_LEASES -> new LeaseOutage(context);
-            case BREAK_WATCHES, COMPACT_WATCHES -> new WatchOutage(context, state.watches());
-            case ISOLATE_MEMBER -> new MemberOutage(context, OutageRequirements.memberOf(state));
-            case SILENCE -> new SilenceOutage(context);
-            case LOSE_RESPONSE -> new ResponseOutage(context, state);
-            case INVALIDATE_TOKEN -> new TokenOutage(context, state);
-            default -> throw new IllegalArgumentException(kind + " is no client outage");
+            case EXPIRE_LEASES -> new LeaseOutage();
+            case BREAK_WATCHES -> new BreakOutage();
+            case BREAK_WATCHES_TWICE -> new DoubleBreakOutage();
+            case COMPACT_WATCHES -> new CompactionOutage();
+            case ISOLATE_MEMBER -> new MemberOutage();
+            case SILENCE -> new SilenceOutage();
+            case LOSE_RESPONSE -> new ResponseOutage();
+            case INVALIDATE_TOKEN -> new TokenOutage();
         };
     }
 
-    /** The fault that the daemon applies. It has no duration, which counts only from the outage's completion. */
-    public FaultSpec linkFault() {
-        return context.spec().without("for");
+    /** Whether it has to read the client's requests, which TLS hides. */
+    boolean needsTraffic();
+
+    /** The events which show that a client uses the feature of etcd that this outage is about. */
+    List<Kind> signs();
+
+    /** What the client lacks for the outage to begin now, as a clause; empty if it lacks nothing. */
+    Optional<String> findLack(ClientState client);
+
+    /**
+     * Injects the outage into a client that lacks nothing, and returns its fault once the client has met it.
+     *
+     * @throws OutageNotMetException if the client does not meet it
+     */
+    Fault inject(OutageContext context) throws InterruptedException;
+
+    static Optional<String> lackIf(boolean lacks, String clause) {
+        return lacks ? Optional.of(clause) : Optional.empty();
     }
-
-    /** That fault as it is listed. */
-    public Fault label(Fault fault) {
-        return fault;
-    }
-
-    /** Does the rest of the outage while its fault is active. */
-    public abstract void complete() throws InterruptedException;
-
-    /** Waits for what the client can meet only after the fault has ended. */
-    public void awaitAftermath() throws InterruptedException {}
 }

@@ -6,7 +6,7 @@ import java.util.function.Predicate;
 import turtlelab.common.base.Deadline;
 import turtlelab.common.base.IoErrors;
 import turtlelab.drivers.exec.LabException;
-import turtlelab.labctl.fault.daemon.RelayControlClient;
+import turtlelab.labctl.fault.control.RelayControlClient;
 import turtlelab.labctl.fault.traffic.ClientState;
 import turtlelab.labctl.lab.LiveLab;
 
@@ -18,13 +18,25 @@ public record ClientProbe(LiveLab lab, String client) {
         try (var daemon = new RelayControlClient(lab.faultDaemon())) {
             return daemon.readClient(client);
         } catch (IOException e) {
-            throw new LabException(
-                    LabException.Kind.UNAVAILABLE,
-                    "the lab's fault daemon does not report on its clients (%s): run `labctl up`,"
-                                    .formatted(IoErrors.describe(e))
-                            + " after `labctl down` if an earlier release has started the lab",
-                    e);
+            throw describeFailure(e);
         }
+    }
+
+    void resetConnections() {
+        try (var daemon = new RelayControlClient(lab.faultDaemon())) {
+            daemon.resetClient(client);
+        } catch (IOException e) {
+            throw describeFailure(e);
+        }
+    }
+
+    private static LabException describeFailure(IOException cause) {
+        return new LabException(
+                LabException.Kind.UNAVAILABLE,
+                "the lab's fault daemon does not report on its clients (%s): run `labctl up`,"
+                                .formatted(IoErrors.describe(cause))
+                        + " after `labctl down` if an earlier release has started the lab",
+                cause);
     }
 
     /** Returns the first state that meets the condition, or else the last one within this time. */

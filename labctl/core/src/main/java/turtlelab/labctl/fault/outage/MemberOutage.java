@@ -1,53 +1,49 @@
 package turtlelab.labctl.fault.outage;
 
-import java.time.Duration;
-import turtlelab.common.base.Deadline;
-import turtlelab.drivers.api.NodeSpec;
-import turtlelab.labctl.fault.action.FaultActions;
+import java.util.List;
+import java.util.Optional;
 import turtlelab.labctl.fault.model.Fault;
 import turtlelab.labctl.fault.model.FaultSpec;
+import turtlelab.labctl.fault.traffic.ClientState;
+import turtlelab.labctl.fault.traffic.TrafficEvent.Kind;
 
 /** The outage in which the member that serves a client loses its peers, while the client still reaches it. */
-final class MemberOutage extends ClientOutage {
-    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+final class MemberOutage implements ClientOutage {
+    @Override
+    public boolean needsTraffic() {
+        return true;
+    }
 
-    private final NodeSpec member;
+    @Override
+    public List<Kind> signs() {
+        return List.of(Kind.CONNECTION);
+    }
 
-    MemberOutage(OutageContext context, String node) {
-        super(context);
-        if (context.lab().spec().nodes().size() < 3) {
+    @Override
+    public Optional<String> findLack(ClientState client) {
+        return ClientOutage.lackIf(
+                client.watches().isEmpty() && client.lastNode().isEmpty(), "no member has answered a request of it");
+    }
+
+    @Override
+    public Fault inject(OutageContext context) throws InterruptedException {
+        if (context.target().size() < 3) {
             throw context.notMet("the other members would have no quorum", "use a lab of at least 3 nodes");
         }
-        member = context.lab().spec().node(node);
+        context.awaitUseOfChangingKeys();
+        return KeyChanger.runWithDeletion(context, keys -> isolate(keys, context));
     }
 
-    @Override
-    public FaultSpec linkFault() {
-        return FaultSpec.parse("isolate " + member.name());
-    }
-
-    @Override
-    public Fault label(Fault fault) {
-        return fault.asOutageOf(context.client(), member.name());
-    }
-
-    @Override
-    public void complete() throws InterruptedException {
-        var lab = context.lab();
-        if (!Deadline.in(FaultActions.startTimeout(lab), lab.time()).await(POLL_INTERVAL, this::hasLostItsLeader)) {
-            throw context.notMet(member.name() + " does not report the loss of its leader", "see `labctl status`");
-        }
-        context.cluster().avoid(member);
-        var _ = context.cluster().revision(); // waits until the others have a leader
-        context.changeKeys();
-    }
-
-    private boolean hasLostItsLeader() {
-        return context.lab()
-                .client(member)
-                .status()
-                .toOptional()
-                .filter(it -> !it.knowsALeader())
-                .isPresent();
+    private static Fault isolate(KeyChanger keys, OutageContext context) throws InterruptedException {
+        var target = context.target();
+        var member = context.aim().pickMember(target.readClient());
+        return context.runUnder(
+                FaultSpec.parse("isolate " + member), it -> it.asOutageOf(context.client(), member), () -> {
+                    if (!target.awaitIsolation(member)) {
+                        throw context.notMet(member + " does not report the loss of its leader", "see `labctl status`");
+                    }
+                    var _ = target.revision(); // waits until the others have a leader
+                    keys.change();
+                });
     }
 }

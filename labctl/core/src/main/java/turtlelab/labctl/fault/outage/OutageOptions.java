@@ -10,10 +10,12 @@ import turtlelab.common.base.TestTimeouts;
  *
  * @param prefixes those under which keys are changed while it is in force
  * @param beforeWrite takes each of these keys before it is changed
+ * @param commands each runs while it is in force, and takes the endpoints of the nodes that are not isolated
  * @param timeout how long the client has to do what the outage needs, such as opening a watch
  */
-public record OutageOptions(List<String> prefixes, Consumer<String> beforeWrite, Duration timeout) {
+public record OutageOptions(
+        List<String> prefixes, Consumer<String> beforeWrite, List<Consumer<String>> commands, Duration timeout) {
     public static OutageOptions defaults() {
-        return new OutageOptions(List.of(), _ -> {}, TestTimeouts.ofSeconds(30));
+        return new OutageOptions(List.of(), _ -> {}, List.of(), TestTimeouts.ofSeconds(30));
     }
 }

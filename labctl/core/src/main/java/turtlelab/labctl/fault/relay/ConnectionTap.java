@@ -1,8 +1,9 @@
 package turtlelab.labctl.fault.relay;
 
 import java.nio.ByteBuffer;
+import java.util.Optional;
 
-/** An observer of one relayed connection, which can also silence or end it. Both directions call it concurrently. */
+/** An observer of a relayed connection, which can change, silence or end it. Both directions call it concurrently. */
 public interface ConnectionTap {
     ConnectionTap NONE = new ConnectionTap() {};
 
@@ -18,11 +19,9 @@ public interface ConnectionTap {
         return false;
     }
 
-    /**
-     * Sees bytes just before their delivery, and leaves them as they are. False drops them and resets the connection.
-     */
-    default boolean admit(Side sender, ByteBuffer bytes) {
-        return true;
+    /** Sees bytes just before their delivery, and returns those to deliver. An empty result resets the connection. */
+    default Optional<ByteBuffer> admit(Side sender, ByteBuffer bytes) {
+        return Optional.of(bytes);
     }
 
     /** Takes the end of the connection, perhaps more than once. */

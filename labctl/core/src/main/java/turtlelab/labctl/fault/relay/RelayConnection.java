@@ -127,11 +127,13 @@ final class RelayConnection {
         }
 
         @Override
-        public void admit(ByteBuffer bytes) throws IOException {
-            if (!tap.admit(sender, bytes)) {
+        public ByteBuffer admit(ByteBuffer bytes) throws IOException {
+            var admitted = tap.admit(sender, bytes);
+            if (admitted.isEmpty()) {
                 reset();
                 throw new IOException("a fault has reset the connection");
             }
+            return admitted.get();
         }
 
         @Override

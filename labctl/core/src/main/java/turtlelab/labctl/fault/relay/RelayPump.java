@@ -50,8 +50,8 @@ final class RelayPump implements RelaySink {
     interface Owner {
         boolean isSilent();
 
-        /** Throws if these bytes must not be delivered. */
-        void admit(ByteBuffer bytes) throws IOException;
+        /** Returns the bytes to deliver in place of these, or throws if the connection must end. */
+        ByteBuffer admit(ByteBuffer bytes) throws IOException;
 
         void onSenderClosed();
     }
@@ -187,9 +187,10 @@ final class RelayPump implements RelaySink {
     }
 
     private void write(ByteBuffer bytes) throws IOException {
-        owner.admit(bytes);
-        while (bytes.hasRemaining()) {
-            to.write(bytes);
+        var admitted = owner.admit(bytes);
+        while (admitted.hasRemaining()) {
+            to.write(admitted);
         }
+        bytes.position(bytes.limit());
     }
 }

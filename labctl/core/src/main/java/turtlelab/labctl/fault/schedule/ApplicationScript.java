@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
-import java.util.stream.Stream;
 import turtlelab.labctl.fault.model.FaultKind;
 import turtlelab.labctl.fault.model.FaultSpec;
 
@@ -23,8 +22,17 @@ public final class ApplicationScript {
 
     private static final long MAX_OUTAGE_MILLIS = 60_000;
     private static final long MIN_FAULT_MILLIS = 500;
-    private static final List<FaultKind> CLIENT_OUTAGES =
-            Stream.of(FaultKind.values()).filter(FaultKind::isClientOutage).toList();
+
+    /** A further entry would change the schedule of every recorded seed. */
+    private static final List<FaultKind> CLIENT_OUTAGES = List.of(
+            FaultKind.EXPIRE_LEASES,
+            FaultKind.BREAK_WATCHES,
+            FaultKind.COMPACT_WATCHES,
+            FaultKind.ISOLATE_MEMBER,
+            FaultKind.SILENCE,
+            FaultKind.LOSE_RESPONSE,
+            FaultKind.INVALIDATE_TOKEN);
+
     private static final List<String> OUTAGES = List.of("isolate %s", "isolate %s", "isolate %s, one-way out");
     private static final List<String> SHORT_FAULTS = List.of(
             "kill %s",

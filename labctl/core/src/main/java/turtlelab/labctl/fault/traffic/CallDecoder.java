@@ -50,6 +50,10 @@ interface CallDecoder {
         return List.of();
     }
 
+    default boolean isWatching() {
+        return false;
+    }
+
     default long retainedBytes() {
         return ENTRY_BYTES;
     }

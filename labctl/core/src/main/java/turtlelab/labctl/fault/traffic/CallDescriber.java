@@ -5,6 +5,7 @@ import com.google.protobuf.Message;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import turtlelab.api.AuthenticateRequest;
@@ -30,6 +31,7 @@ import turtlelab.api.ResponseHeader;
 import turtlelab.api.TxnRequest;
 import turtlelab.api.TxnResponse;
 import turtlelab.api.UnlockRequest;
+import turtlelab.labctl.fault.traffic.TrafficEvent.Flag;
 import turtlelab.labctl.fault.traffic.TrafficEvent.Kind;
 
 /** The translation of v3 requests and their responses into events. It reads no password and no token. */
@@ -72,7 +74,8 @@ final class CallDescriber {
             case RangeResponse it -> describeRead(request, it);
             case PutResponse it -> request.withResult(kind, "applied" + at(it.getHeader()));
             case DeleteRangeResponse it ->
-                request.withResult(Kind.WRITE, it.getDeleted() + " deleted" + at(it.getHeader()));
+                request.withResult(Kind.WRITE, it.getDeleted() + " deleted" + at(it.getHeader()))
+                        .withFlags(it.getDeleted() == 0 ? Set.of(Flag.NO_EFFECT) : Set.of());
             case TxnResponse it ->
                 request.withResult(
                                 hasWritten(it) ? Kind.WRITE : Kind.READ,
@@ -100,7 +103,8 @@ final class CallDescriber {
                         "get",
                         KeyRange.of(request.getKey(), request.getRangeEnd()),
                         options)
-                .withRevisions(0, revision);
+                .withRevisions(0, revision)
+                .withFlags(request.getCountOnly() ? Set.of(Flag.COUNT_ONLY) : Set.of());
     }
 
     private static TrafficEvent describeRead(TrafficEvent request, RangeResponse response) {
@@ -110,8 +114,14 @@ final class CallDescriber {
             found += ", " + quote(response.getKvs(0).getValue());
         }
         long asked = request.revisions().last();
-        return request.withResult(request.kind(), found + at(response.getHeader()))
+        var read = request.withResult(request.kind(), found + at(response.getHeader()))
                 .withRevisions(0, asked > 0 ? asked : response.getHeader().getRevision());
+        if (!response.getMore() || response.getKvsCount() == 0 || request.keys().isEmpty()) {
+            return read;
+        }
+        // One page of a listing says nothing about the keys after it.
+        return read.withKeys(
+                request.keys().getFirst().upTo(response.getKvsList().getLast().getKey()));
     }
 
     private static TrafficEvent describeTxn(TxnRequest txn) {
@@ -131,7 +141,10 @@ final class CallDescriber {
         if (txn.getFailureCount() > 0) {
             text.append(" else ").append(list(txn.getFailureList(), operation));
         }
-        return TrafficEvent.of(Kind.WRITE, text.toString(), keys.toArray(KeyRange[]::new));
+        var event = TrafficEvent.of(Kind.WRITE, text.toString(), keys.toArray(KeyRange[]::new));
+        boolean isComplete =
+                event.keys().containsAll(keys) && Math.max(txn.getSuccessCount(), txn.getFailureCount()) <= MAX_LISTED;
+        return event.withFlags(isComplete ? Set.of() : Set.of(Flag.MORE_KEYS));
     }
 
     private static Message requestOf(RequestOp operation) {

@@ -13,37 +13,55 @@ import turtlelab.labctl.fault.traffic.TrafficEvent.Kind;
 final class ClientTracker {
     private static final int MAX_LEASES = 1024;
     private static final int MAX_LISTED_WATCHES = 256;
+    private static final int MAX_READS = 256;
 
     private final SequencedSet<RecordedConnection> connections = new LinkedHashSet<>();
     private final SequencedMap<Long, TrafficEvent.Lease> leases = new LinkedHashMap<>();
+    private final SequencedMap<KeyRange, Read> reads = new LinkedHashMap<>();
     private final Map<Kind, Long> counts = new EnumMap<>(Kind.class);
     private String lastNode = "";
     private String user = "";
 
-    /** The ID of the active fault that silences the connections from before it; 0 for none. */
-    private volatile int silencingFault;
-
-    /** The ID of the active fault that loses a response; 0 for none. */
-    private int losingFault;
-
+    private volatile ClientFaults faults = ClientFaults.NONE;
+    private Map<String, String> endpoints = Map.of();
     private int lastSpentFault;
+    private boolean isResetDue;
 
-    void setFaults(int silencing, int losing) {
+    private record Read(String node, boolean isRepeated) {}
+
+    void setFaults(ClientFaults next) {
         var working = connections.stream().filter(it -> !it.isSilent()).toList();
-        silencingFault = silencing;
+        faults = next;
         working.stream().filter(RecordedConnection::isSilent).forEach(RecordedConnection::recordSilence);
-        losingFault = losing;
     }
 
-    int silencingFault() {
-        return silencingFault;
+    ClientFaults faults() {
+        return faults;
     }
 
     /** Returns true once for each fault that loses a response. */
     boolean takeResponseLoss() {
-        boolean isDue = losingFault > lastSpentFault;
-        lastSpentFault = Math.max(lastSpentFault, losingFault);
+        boolean isDue = faults.losing() > lastSpentFault;
+        lastSpentFault = Math.max(lastSpentFault, faults.losing());
         return isDue;
+    }
+
+    void requestReset() {
+        isResetDue = true;
+    }
+
+    boolean takeReset() {
+        boolean isDue = isResetDue;
+        isResetDue = false;
+        return isDue;
+    }
+
+    void setEndpoints(Map<String, String> byAdvertisedUrl) {
+        endpoints = byAdvertisedUrl;
+    }
+
+    Map<String, String> endpoints() {
+        return endpoints;
     }
 
     void add(RecordedConnection connection) {
@@ -63,6 +81,7 @@ final class ClientTracker {
             }
             case LEASE_GRANTED, LEASE_RENEWED -> leases.putLast(event.lease().id(), event.lease());
             case LEASE_REVOKED, LEASE_NOT_FOUND -> leases.remove(event.lease().id());
+            case READ, SERIALIZABLE_READ -> event.keys().forEach(it -> noteRead(node, it));
             case LOGIN -> user = loginUser;
             default -> {}
         }
@@ -72,7 +91,15 @@ final class ClientTracker {
         }
     }
 
+    private void noteRead(String node, KeyRange keys) {
+        reads.putFirst(keys, new Read(node, reads.containsKey(keys)));
+        if (reads.size() > MAX_READS) {
+            reads.pollLastEntry();
+        }
+    }
+
     void forgetSession() {
+        reads.clear();
         leases.clear();
         lastNode = "";
         user = "";
@@ -88,6 +115,10 @@ final class ClientTracker {
                         .flatMap(RecordedConnection::watches)
                         .distinct()
                         .limit(MAX_LISTED_WATCHES)
+                        .toList(),
+                reads.entrySet().stream()
+                        .filter(it -> it.getValue().isRepeated())
+                        .map(it -> new ClientState.Poll(it.getValue().node(), it.getKey()))
                         .toList(),
                 List.copyOf(leases.values()),
                 lastNode,

@@ -77,6 +77,10 @@ final class ConnectionDecoder {
         return protocol.map(ProtocolDecoder::calls).orElse(List.of());
     }
 
+    boolean awaitsMemberList() {
+        return protocol.filter(ProtocolDecoder::awaitsMemberList).isPresent();
+    }
+
     long retainedBytes() {
         return earlyResponse.size()
                 + protocol.map(ProtocolDecoder::retainedBytes).orElse(0L)

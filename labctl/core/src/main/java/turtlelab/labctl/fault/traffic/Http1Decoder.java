@@ -18,9 +18,13 @@ import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 
 /** A decoder of an HTTP/1 connection, whose responses come in the order of its requests. */
 final class Http1Decoder implements ProtocolDecoder {
+    private static final Pattern MEMBER_LIST =
+            Pattern.compile("(POST /v3[a-z]*/cluster/member/list|GET /v2/(machines|members/?))(\\?.*)?");
+
     private final CallDecoder.Listener listener;
     private final Deque<Exchange> exchanges = new ArrayDeque<>();
     private final EmbeddedChannel requests = ProtocolDecoder.embed(new HttpRequestDecoder(limits()));
@@ -29,7 +33,10 @@ final class Http1Decoder implements ProtocolDecoder {
     /** Whether the current response is one such as "100 Continue", which the real one follows. */
     private boolean isInterim;
 
-    private record Exchange(CallDecoder call, boolean isHead) {}
+    /** Whether the node may have sent a part of the current response. */
+    private boolean isWithinResponse;
+
+    private record Exchange(CallDecoder call, boolean isHead, boolean listsMembers) {}
 
     Http1Decoder(CallDecoder.Listener listener) {
         this.listener = listener;
@@ -46,6 +53,7 @@ final class Http1Decoder implements ProtocolDecoder {
 
     @Override
     public void readFromNode(byte[] bytes) {
+        isWithinResponse |= bytes.length > 0;
         decode(responses, bytes, this::decodeResponse);
     }
 
@@ -64,7 +72,8 @@ final class Http1Decoder implements ProtocolDecoder {
         if (part instanceof HttpRequest it) {
             exchanges.add(new Exchange(
                     CallDecoder.open(it.method().name(), it.uri(), false, listener),
-                    it.method().equals(HttpMethod.HEAD)));
+                    it.method().equals(HttpMethod.HEAD),
+                    MEMBER_LIST.matcher(it.method() + " " + it.uri()).matches()));
         } else if (part instanceof HttpContent it && !exchanges.isEmpty()) {
             exchanges.getLast().call().readRequest(ByteBufUtil.getBytes(it.content()));
         }
@@ -84,6 +93,7 @@ final class Http1Decoder implements ProtocolDecoder {
             call.readResponse(ByteBufUtil.getBytes(it.content()));
             if (it instanceof LastHttpContent) {
                 exchanges.removeFirst();
+                isWithinResponse = !exchanges.isEmpty(); // the same bytes may begin the next one
                 call.end(CallDecoder.Ending.COMPLETE);
             }
         }
@@ -92,6 +102,11 @@ final class Http1Decoder implements ProtocolDecoder {
     @Override
     public Collection<CallDecoder> calls() {
         return exchanges.stream().map(Exchange::call).toList();
+    }
+
+    @Override
+    public boolean awaitsMemberList() {
+        return !isWithinResponse && !exchanges.isEmpty() && exchanges.getFirst().listsMembers();
     }
 
     @Override

@@ -27,6 +27,15 @@ public record KeyRange(String key, String end) {
         return bytes.substring(0, Math.min(bytes.size(), MAX_BYTES)).toString(ISO_8859_1);
     }
 
+    /** The part of this range that ends with this key. */
+    KeyRange upTo(ByteString last) {
+        return new KeyRange(key, toCharacters(last) + "\0");
+    }
+
+    public boolean coversOneKey() {
+        return end.isEmpty();
+    }
+
     public boolean contains(String text) {
         var other = toCharacters(ByteString.copyFromUtf8(text));
         return other.equals(key) || (other.compareTo(key) > 0 && (end.equals(NO_END) || other.compareTo(end) < 0));

@@ -16,6 +16,11 @@ interface ProtocolDecoder {
     /** The calls that have not ended. */
     Collection<CallDecoder> calls();
 
+    /** Whether the node's next bytes belong to a member list that {@link MemberListRewriter} can change. */
+    default boolean awaitsMemberList() {
+        return false;
+    }
+
     /** The memory that it holds apart from its calls. */
     long retainedBytes();
 

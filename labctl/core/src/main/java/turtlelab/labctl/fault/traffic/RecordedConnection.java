@@ -2,19 +2,22 @@ package turtlelab.labctl.fault.traffic;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import turtlelab.labctl.fault.relay.ConnectionTap;
 import turtlelab.labctl.fault.relay.RelayLink;
 import turtlelab.labctl.fault.traffic.TrafficEvent.Kind;
 
-/** The tap on one connection of a named client. It records the traffic, and decides which response is lost. */
+/** The tap on one connection of a named client. It records the traffic, and decides what the client gets. */
 final class RecordedConnection implements ConnectionTap, CallDecoder.Listener {
     private final TrafficRecorder recorder;
     private final ClientTracker client;
     private final RelayLink link;
     private final int faultAtOpening;
     private final ConnectionDecoder decoder = new ConnectionDecoder(this);
+    private final MemberListRewriter rewriter = new MemberListRewriter();
 
     /** The events of the current bytes, which are recorded once it is known whether the bytes are delivered. */
     private final List<TrafficEvent> decoded = new ArrayList<>();
@@ -24,45 +27,83 @@ final class RecordedConnection implements ConnectionTap, CallDecoder.Listener {
     private boolean isUsed;
     private boolean isClosed;
 
+    /** Whether bytes of the node have been dropped. The fault that does this ends with a reset. */
+    private boolean isWithholding;
+
     RecordedConnection(TrafficRecorder recorder, ClientTracker client, RelayLink link) {
         this.recorder = recorder;
         this.client = client;
         this.link = link;
-        this.faultAtOpening = client.silencingFault();
+        this.faultAtOpening = client.faults().silencing();
     }
 
     @Override
     public boolean isSilent() {
-        return client.silencingFault() > faultAtOpening;
+        return client.faults().silencing() > faultAtOpening;
     }
 
     @Override
-    public boolean admit(Side sender, ByteBuffer bytes) {
+    public Optional<ByteBuffer> admit(Side sender, ByteBuffer bytes) {
         var copy = new byte[bytes.remaining()];
         bytes.get(bytes.position(), copy);
         synchronized (recorder) {
             if (isClosed || copy.length == 0) {
-                return true;
+                return Optional.of(bytes);
             }
-            if (sender == Side.CLIENT) {
-                noteUse();
-                decoder.readFromClient(copy);
-            } else {
-                decoder.readFromNode(copy);
-            }
-            if (!charge(decoder.retainedBytes())) {
+            var delivered = sender == Side.CLIENT ? readRequest(copy) : readResponse(copy);
+            if (!charge(decoder.retainedBytes() + rewriter.retainedBytes())) {
                 decoder.stop("the relay's memory for decoding is full");
                 charge(0);
             }
-            boolean isLost = decoded.stream().anyMatch(it -> it.kind() == Kind.WRITE) && client.takeResponseLoss();
+            boolean isLost = decoded.stream().anyMatch(client.faults()::losesResponseOf) && client.takeResponseLoss();
             if (isLost) {
                 decoded.replaceAll(it -> it.withResult(
                                 it.kind() == Kind.WRITE ? Kind.RESPONSE_LOST : Kind.FAILED, "this response was lost")
                         .withRevisions(0, 0));
             }
             recordDecoded();
-            return !isLost;
+            return isLost ? Optional.empty() : Optional.of(ByteBuffer.wrap(delivered));
         }
+    }
+
+    private byte[] readRequest(byte[] bytes) {
+        noteUse();
+        decoder.readFromClient(bytes);
+        return bytes;
+    }
+
+    /** Returns the bytes that the client gets. */
+    private byte[] readResponse(byte[] bytes) {
+        if (isWithholding) {
+            return new byte[0];
+        }
+        if (client.faults().withholdsEvents() && decoder.calls().stream().anyMatch(CallDecoder::isWatching)) {
+            return readUntilWatchEvents(bytes);
+        }
+        if (decoder.awaitsMemberList()) {
+            rewriter.begin();
+        }
+        decoder.readFromNode(bytes);
+        return rewriter.rewrite(bytes, client.endpoints());
+    }
+
+    /** One read can hold a watch's confirmation and its first events, so the bytes are decoded one at a time. */
+    private byte[] readUntilWatchEvents(byte[] bytes) {
+        int completeBytes = 0;
+        for (int i = 0; i < bytes.length; i++) {
+            int before = decoded.size();
+            decoder.readFromNode(new byte[] {bytes[i]});
+            var latest = decoded.subList(before, decoded.size());
+            if (latest.stream().anyMatch(it -> it.kind() == Kind.WATCH_EVENTS)) {
+                latest.clear();
+                isWithholding = true;
+                return Arrays.copyOf(bytes, completeBytes);
+            }
+            if (!latest.isEmpty()) {
+                completeBytes = i + 1;
+            }
+        }
+        return bytes;
     }
 
     /** A connection counts from its first bytes, since labctl probes the endpoints with empty ones. */

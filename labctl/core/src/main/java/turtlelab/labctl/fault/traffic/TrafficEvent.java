@@ -1,6 +1,8 @@
 package turtlelab.labctl.fault.traffic;
 
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 import turtlelab.common.client.Login;
 import turtlelab.common.text.Printable;
 
@@ -11,7 +13,8 @@ import turtlelab.common.text.Printable;
  * @param keys the first few ranges that it is about
  * @param revisions those that a read or a watch's events have told the client, or from which a new watch reports
  */
-public record TrafficEvent(Kind kind, String text, List<KeyRange> keys, Revisions revisions, Lease lease) {
+public record TrafficEvent(
+        Kind kind, String text, List<KeyRange> keys, Revisions revisions, Lease lease, Set<Flag> flags) {
     private static final int MAX_TEXT = 300;
     private static final int MAX_KEY = 80;
     private static final int MAX_VALUE = 32;
@@ -46,6 +49,22 @@ public record TrafficEvent(Kind kind, String text, List<KeyRange> keys, Revision
         LEASE_NOT_FOUND
     }
 
+    /** What limits the meaning of an event. */
+    public enum Flag {
+        /** It belongs to the v2 API, whose keys are not those of v3. */
+        V2,
+        /** Its watch filters out puts. */
+        NO_PUTS,
+        /** Its watch filters out deletions. */
+        NO_DELETES,
+        /** It is a read that has returned only a number. */
+        COUNT_ONLY,
+        /** It is a transaction with further keys, which are not recorded. */
+        MORE_KEYS,
+        /** It is a delete that found no key. */
+        NO_EFFECT
+    }
+
     /** A range of revisions with both its ends. */
     public record Revisions(long first, long last) {
         public static final Revisions NONE = new Revisions(0, 0);
@@ -72,15 +91,17 @@ public record TrafficEvent(Kind kind, String text, List<KeyRange> keys, Revision
     public TrafficEvent {
         text = shorten(text, MAX_TEXT);
         keys = keys.stream().distinct().limit(MAX_RANGES).toList();
+        flags = Set.copyOf(Objects.requireNonNullElse(flags, Set.of())); // the daemon of an earlier release has none
     }
 
     public static TrafficEvent of(Kind kind, String text, KeyRange... keys) {
-        return new TrafficEvent(kind, text, List.of(keys), Revisions.NONE, Lease.NONE);
+        return new TrafficEvent(kind, text, List.of(keys), Revisions.NONE, Lease.NONE, Set.of());
     }
 
     /** This request with its result. */
     TrafficEvent withResult(Kind other, String result) {
-        return new TrafficEvent(other, shorten(text, MAX_TEXT - MAX_KEY) + ": " + result, keys, revisions, lease);
+        return new TrafficEvent(
+                other, shorten(text, MAX_TEXT - MAX_KEY) + ": " + result, keys, revisions, lease, flags);
     }
 
     /** This request with an error, which is of the given kind unless it refuses the client's token. */
@@ -89,11 +110,24 @@ public record TrafficEvent(Kind kind, String text, List<KeyRange> keys, Revision
     }
 
     public TrafficEvent withRevisions(long first, long last) {
-        return new TrafficEvent(kind, text, keys, new Revisions(first, last), lease);
+        return new TrafficEvent(kind, text, keys, new Revisions(first, last), lease, flags);
     }
 
     public TrafficEvent withLease(long id, long ttl) {
-        return new TrafficEvent(kind, text, keys, revisions, new Lease(id, ttl));
+        return new TrafficEvent(kind, text, keys, revisions, new Lease(id, ttl), flags);
+    }
+
+    TrafficEvent withKeys(KeyRange range) {
+        return new TrafficEvent(kind, text, List.of(range), revisions, lease, flags);
+    }
+
+    /** This event with these flags, in place of any others. */
+    public TrafficEvent withFlags(Set<Flag> others) {
+        return new TrafficEvent(kind, text, keys, revisions, lease, others);
+    }
+
+    public boolean has(Flag flag) {
+        return flags.contains(flag);
     }
 
     /** Whether this key is in one of its ranges. */

@@ -29,9 +29,23 @@ public final class TrafficRecorder {
         return new RecordedConnection(this, trackerOf(link.from()), link);
     }
 
-    /** Sets the IDs of a client's latest faults that silence its connections and lose a response, or 0 for none. */
-    public synchronized void setFaults(String client, int silencing, int losing) {
-        trackerOf(client).setFaults(silencing, losing);
+    public synchronized void setFaults(String client, ClientFaults faults) {
+        trackerOf(client).setFaults(faults);
+    }
+
+    /** Sets the URLs that replace the members' own in the member lists that this client gets. */
+    public synchronized void setEndpoints(String client, Map<String, String> byAdvertisedUrl) {
+        trackerOf(client).setEndpoints(byAdvertisedUrl);
+    }
+
+    /** Asks for one reset of a client's connections, which the owner of the relays carries out. */
+    public synchronized void requestReset(String client) {
+        trackerOf(client).requestReset();
+    }
+
+    /** Returns true once after each such request. */
+    public synchronized boolean takeReset(String client) {
+        return trackerOf(client).takeReset();
     }
 
     /** Forgets all other clients. */

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import turtlelab.common.base.Json;
+import turtlelab.labctl.fault.traffic.TrafficEvent.Flag;
 import turtlelab.labctl.fault.traffic.TrafficEvent.Kind;
 
 /** A decoder of one request for a key of the v2 API. Its indexes are no revisions, so they are only in the text. */
@@ -34,7 +35,8 @@ final class V2CallDecoder implements CallDecoder {
             target.parameters().getOrDefault(name, List.of()).forEach(it -> text.append(" " + name + "=" + it));
         }
         var kind = Set.of("GET", "HEAD").contains(verb) ? Kind.READ : Kind.WRITE;
-        request = TrafficEvent.of(isSet(target, "wait") ? Kind.WATCH_EVENTS : kind, text.toString(), key);
+        request = TrafficEvent.of(isSet(target, "wait") ? Kind.WATCH_EVENTS : kind, text.toString(), key)
+                .withFlags(Set.of(Flag.V2));
         isStream = isSet(target, "stream");
     }
 
@@ -42,7 +44,8 @@ final class V2CallDecoder implements CallDecoder {
         return target.parameters().getOrDefault(option, List.of()).stream().anyMatch(it -> it.matches("(?i)true|t|1"));
     }
 
-    private boolean isWatching() {
+    @Override
+    public boolean isWatching() {
         return request.kind() == Kind.WATCH_EVENTS && status == 200 && (isStream || !isAnswered);
     }
 
@@ -100,7 +103,7 @@ final class V2CallDecoder implements CallDecoder {
 
     @Override
     public List<ClientState.Watch> watchesAt(String node) {
-        return isWatching() ? List.of(new ClientState.Watch(node, request.keys().getFirst(), true)) : List.of();
+        return isWatching() ? List.of(new ClientState.Watch(node, request.keys().getFirst(), true, 0)) : List.of();
     }
 
     @Override

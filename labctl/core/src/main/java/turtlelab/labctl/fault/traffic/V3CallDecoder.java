@@ -133,9 +133,12 @@ final class V3CallDecoder implements CallDecoder {
 
     @Override
     public List<ClientState.Watch> watchesAt(String node) {
-        return watches.ranges().stream()
-                .map(it -> new ClientState.Watch(node, it, false))
-                .toList();
+        return watches.listAt(node);
+    }
+
+    @Override
+    public boolean isWatching() {
+        return watches.size() > 0;
     }
 
     @Override

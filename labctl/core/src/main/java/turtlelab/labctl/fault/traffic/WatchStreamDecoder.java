@@ -1,27 +1,35 @@
 package turtlelab.labctl.fault.traffic;
 
 import java.util.ArrayDeque;
-import java.util.Collection;
 import java.util.Deque;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import turtlelab.api.Event;
+import turtlelab.api.WatchCreateRequest;
 import turtlelab.api.WatchRequest;
 import turtlelab.api.WatchResponse;
+import turtlelab.labctl.fault.traffic.TrafficEvent.Flag;
 import turtlelab.labctl.fault.traffic.TrafficEvent.Kind;
 
 /** A decoder of the watches on one stream. The server confirms them in the order in which they were requested. */
 final class WatchStreamDecoder {
     private final CallDecoder.Listener listener;
-    private final Deque<Requested> requested = new ArrayDeque<>();
-    private final Map<Long, KeyRange> open = new LinkedHashMap<>();
+    private final Deque<Watch> requested = new ArrayDeque<>();
+    private final Map<Long, Watch> open = new LinkedHashMap<>();
 
-    private record Requested(KeyRange keys, long start) {
-        TrafficEvent describe() {
-            return TrafficEvent.of(
-                    Kind.WATCH_CREATED,
-                    "watch %s from %s".formatted(keys.describe(), start > 0 ? "revision " + start : "now"),
-                    keys);
+    /** A watch with the revision that its request starts at, and that of its latest event; each 0 for none. */
+    private record Watch(KeyRange keys, Set<Flag> filters, long start, long delivered) {
+        TrafficEvent describeRequest() {
+            var text = "watch %s from %s".formatted(keys.describe(), start > 0 ? "revision " + start : "now");
+            return TrafficEvent.of(Kind.WATCH_CREATED, text, keys).withFlags(filters);
+        }
+
+        TrafficEvent describe(Kind kind, String text) {
+            var watch = TrafficEvent.of(kind, "watch " + keys.describe(), keys).withFlags(filters);
+            return kind == Kind.WATCH_BROKEN ? watch.withError(kind, text.strip()) : watch.withResult(kind, text);
         }
     }
 
@@ -32,11 +40,15 @@ final class WatchStreamDecoder {
     void decodeRequest(WatchRequest request) {
         if (request.hasCreateRequest()) {
             var create = request.getCreateRequest();
-            requested.add(new Requested(KeyRange.of(create.getKey(), create.getRangeEnd()), create.getStartRevision()));
+            var filters = create.getFiltersList().stream()
+                    .map(it -> it == WatchCreateRequest.FilterType.NOPUT ? Flag.NO_PUTS : Flag.NO_DELETES)
+                    .collect(Collectors.toSet());
+            var keys = KeyRange.of(create.getKey(), create.getRangeEnd());
+            requested.add(new Watch(keys, filters, create.getStartRevision(), 0));
         } else if (request.hasCancelRequest()) {
-            var keys = open.remove(request.getCancelRequest().getWatchId());
-            if (keys != null) {
-                listener.onEvent(describe(keys, Kind.WATCH_CLOSED, "cancelled by the client"));
+            var watch = open.remove(request.getCancelRequest().getWatchId());
+            if (watch != null) {
+                listener.onEvent(watch.describe(Kind.WATCH_CLOSED, "cancelled by the client"));
             }
         }
     }
@@ -45,8 +57,8 @@ final class WatchStreamDecoder {
         if (response.getCreated() && !requested.isEmpty()) {
             confirm(requested.remove(), response);
         }
-        var keys = open.get(response.getWatchId());
-        if (keys == null) {
+        var watch = open.get(response.getWatchId());
+        if (watch == null) {
             return;
         }
         var events = response.getEventsList();
@@ -56,51 +68,48 @@ final class WatchStreamDecoder {
                     events.getLast().getKv().getModRevision());
             var text = CallDescriber.list(events, WatchStreamDecoder::describeEvent) + " at " + revisions.describe();
             listener.onEvent(
-                    describe(keys, Kind.WATCH_EVENTS, text).withRevisions(revisions.first(), revisions.last()));
+                    watch.describe(Kind.WATCH_EVENTS, text).withRevisions(revisions.first(), revisions.last()));
+            open.put(response.getWatchId(), new Watch(watch.keys(), watch.filters(), watch.start(), revisions.last()));
         }
         if (response.getCompactRevision() > 0) {
             open.remove(response.getWatchId());
-            listener.onEvent(describe(
-                    keys,
+            listener.onEvent(watch.describe(
                     Kind.WATCH_COMPACTED,
                     "cancelled, since the history before revision %d is compacted"
                             .formatted(response.getCompactRevision())));
         } else if (response.getCanceled()) {
             open.remove(response.getWatchId());
             listener.onEvent(
-                    describe(keys, Kind.WATCH_BROKEN, "cancelled by the server " + response.getCancelReason()));
+                    watch.describe(Kind.WATCH_BROKEN, "cancelled by the server " + response.getCancelReason()));
         }
     }
 
-    private void confirm(Requested watch, WatchResponse response) {
+    private void confirm(Watch watch, WatchResponse response) {
         if (response.getCanceled() && response.getCompactRevision() == 0) {
-            listener.onEvent(watch.describe().withError(Kind.FAILED, "refused: " + response.getCancelReason()));
+            listener.onEvent(watch.describeRequest().withError(Kind.FAILED, "refused: " + response.getCancelReason()));
             return;
         }
         long now = response.getHeader().getRevision();
-        open.put(response.getWatchId(), watch.keys());
-        listener.onEvent(watch.describe()
+        open.put(response.getWatchId(), watch);
+        listener.onEvent(watch.describeRequest()
                 .withResult(Kind.WATCH_CREATED, "created at revision " + now)
                 .withRevisions(watch.start() > 0 ? watch.start() : now + 1, Long.MAX_VALUE));
     }
 
     void end(CallDecoder.Ending ending) {
-        requested.forEach(it -> listener.onEvent(it.describe().withError(Kind.FAILED, ending.error())));
+        requested.forEach(it -> listener.onEvent(it.describeRequest().withError(Kind.FAILED, ending.error())));
         var kind = ending.isByClient() ? Kind.WATCH_CLOSED : Kind.WATCH_BROKEN;
-        open.values().forEach(it -> listener.onEvent(describe(it, kind, ending.error())));
+        open.values().forEach(it -> listener.onEvent(it.describe(kind, ending.error())));
     }
 
-    Collection<KeyRange> ranges() {
-        return open.values();
+    List<ClientState.Watch> listAt(String node) {
+        return open.values().stream()
+                .map(it -> new ClientState.Watch(node, it.keys(), false, it.delivered()))
+                .toList();
     }
 
     int size() {
         return requested.size() + open.size();
-    }
-
-    private static TrafficEvent describe(KeyRange keys, Kind kind, String text) {
-        var watch = TrafficEvent.of(kind, "watch " + keys.describe(), keys);
-        return kind == Kind.WATCH_BROKEN ? watch.withError(kind, text.strip()) : watch.withResult(kind, text);
     }
 
     private static String describeEvent(Event event) {

@@ -14,6 +14,7 @@ import io.netty.handler.codec.http2.Http2Headers;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -26,6 +27,7 @@ import turtlelab.api.WatchCreateRequest;
 import turtlelab.api.WatchRequest;
 import turtlelab.api.WatchResponse;
 import turtlelab.labctl.fault.relay.ConnectionTap.Side;
+import turtlelab.labctl.fault.traffic.TrafficEvent.Flag;
 
 class GrpcTrafficTest extends TrafficFixture {
 
@@ -106,6 +108,18 @@ class GrpcTrafficTest extends TrafficFixture {
                         "WATCH_EVENTS watch k: PUT k at revision 9",
                         "WATCH_BROKEN watch k: the connection was reset");
         assertThat(recorder.stateOf("app").watches()).isEmpty();
+    }
+
+    @Test
+    void aWatchKeepsItsFiltersAndItsLatestRevision() throws Exception {
+        open(1, "Watch/Watch");
+        var create = WatchCreateRequest.newBuilder().setKey(KEY).addFilters(WatchCreateRequest.FilterType.NOPUT);
+        sendMessage(Side.CLIENT, 1, WatchRequest.newBuilder().setCreateRequest(create));
+        var event = Event.newBuilder().setKv(KeyValue.newBuilder().setKey(KEY).setModRevision(9));
+        sendMessage(Side.NODE, 1, WatchResponse.newBuilder().setCreated(true).addEvents(event));
+
+        assertThat(events()).hasSize(2).allMatch(it -> it.flags().equals(Set.of(Flag.NO_PUTS)));
+        assertThat(recorder.stateOf("app").watches().getFirst().delivered()).isEqualTo(9);
     }
 
     @Test

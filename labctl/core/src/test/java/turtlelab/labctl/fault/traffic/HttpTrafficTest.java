@@ -66,7 +66,7 @@ class HttpTrafficTest extends TrafficFixture {
 
     @Test
     void onlyTheResponseToTheNextAppliedWriteIsLost() throws Exception {
-        recorder.setFaults("app", 0, 1);
+        recorder.setFaults("app", new ClientFaults(0, 1, "", false));
         var txn = "{'compare':[{'key':'aw==','target':'MOD'}],'success':[{'request_put':{'key':'aw=='}}]}";
         var applied = "{'succeeded':true,'responses':[{'response_put':{}}]}";
 
@@ -139,11 +139,11 @@ class HttpTrafficTest extends TrafficFixture {
 
     @Test
     void silenceSparesLaterConnections() throws Exception {
-        recorder.setFaults("app", 1, 0);
+        recorder.setFaults("app", new ClientFaults(1, 0, "", false));
         var later = connect();
         assertThat(List.of(tap.isSilent(), later.isSilent())).containsExactly(true, false);
 
-        recorder.setFaults("app", 0, 0);
+        recorder.setFaults("app", ClientFaults.NONE);
         assertThat(tap.isSilent()).isFalse();
     }
 

@@ -1,0 +1,5 @@
+/** The recorders that fill a timeline from a running lab. */
+@NullMarked
+package turtlelab.labctl.timeline.recorder;
+
+import org.jspecify.annotations.NullMarked;
