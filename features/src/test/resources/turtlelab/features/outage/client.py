@@ -73,7 +73,7 @@ class Job:
             self.revision = int(listing["header"]["revision"])
             LISTED.release()
         # The former stream stays open until now, so that there is a watch at any time.
-        self.stream = self.send("/v3/watch", {"create_request": {**keys, "start_revision": self.revision + 1}})
+        self.stream = self.send("/v3/watch", {"create_request": {**keys, "start_revision": str(self.revision + 1)}})
         try:
             while True:
                 result = json.loads(self.stream.readline())["result"]
