@@ -16,7 +16,8 @@
   <properties>
     <pitest.classes>*.lab.action.*,*.lab.status.*,*.lab.diagnosis.*,*.FaultInjector,*.FaultPreflight,
       *.fault.outage.*,*.labctl.timeline.*Recovery,*.OutageJudge,*.OutageVerdict,*.OutageTally,*.TrafficAnalyzer,
-      *.ProcessTraffic,*.WatchedRange,*.DeliveryIndex,*.labctl.timeline.*Check</pitest.classes>
+      *.ProcessTraffic,*.WatchedRange,*.DeliveryIndex,*.labctl.timeline.*Check,*.ObligationJudge,*.UsageLearner,
+      *.KeyPrefixes</pitest.classes>
     <pitest.tests>turtlelab.labctl.*Test</pitest.tests>
   </properties>
 

@@ -81,6 +81,14 @@ public record RemoteKeySpace(GatewayCluster cluster) {
         return revision(cluster.write("/v3/kv/put", RemoteTxn.putJson(item.key(), item.base64Value(), item.lease())));
     }
 
+    /** Gives a key a new revision with the value and lease that it has at that moment; false if it does not exist. */
+    public boolean rewrite(String key) throws IOException, GatewayException {
+        var exists = Map.of("key", encode(key), "target", "VERSION", "result", "GREATER", "version", "0");
+        var put = Map.of("key", encode(key), "ignore_value", true, "ignore_lease", true);
+        var txn = Map.of("compare", List.of(exists), "success", List.of(Map.of("request_put", put)));
+        return cluster.write("/v3/kv/txn", txn).path("succeeded").asBoolean();
+    }
+
     public void delete(String key) throws IOException, GatewayException {
         cluster.write("/v3/kv/deleterange", Map.of("key", encode(key)));
     }

@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -18,11 +19,21 @@ public final class ProcSockets {
     private static final List<Path> TABLES = List.of(Path.of("/proc/net/tcp"), Path.of("/proc/net/tcp6"));
     private static final Pattern SPACES = Pattern.compile(" +");
     private static final int FIELDS = 10;
+    private static final String KEEPALIVE_TIMER = "02:";
 
     private ProcSockets() {}
 
-    /** A line of a table. */
-    public record Row(String local, String remote, String state, String user, String inode) {
+    /**
+     * A line of a table.
+     *
+     * @param timer the kind of the active timer and its remaining hundredths of a second, both in hexadecimal
+     */
+    public record Row(String local, String remote, String state, String timer, String user, String inode) {
+        /** Whether the kernel will send a TCP keepalive within this time. */
+        public boolean sendsKeepaliveWithin(Duration limit) {
+            return timer.startsWith(KEEPALIVE_TIMER)
+                    && Long.parseLong(timer.substring(KEEPALIVE_TIMER.length()), 16) * 10 <= limit.toMillis();
+        }
 
         public boolean isHeldBy(long pid) {
             return filesOf(pid).contains(file());
@@ -45,11 +56,16 @@ public final class ProcSockets {
 
     /** Those of these addresses to which one of the processes is connected; none without /proc. */
     public static List<InetSocketAddress> connectedTo(List<InetSocketAddress> addresses, List<Long> pids) {
-        var files = pids.stream().flatMap(it -> filesOf(it).stream()).collect(Collectors.toSet());
-        var remotes = rows(it -> files.contains(it.file())).map(Row::remote).toList();
+        var remotes = heldBy(pids).map(Row::remote).toList();
         return addresses.stream()
                 .filter(it -> remotes.stream().anyMatch(remote -> remote.endsWith(encode(it))))
                 .toList();
+    }
+
+    /** The sockets of these processes; none without /proc. */
+    public static Stream<Row> heldBy(List<Long> pids) {
+        var files = pids.stream().flatMap(it -> filesOf(it).stream()).collect(Collectors.toSet());
+        return rows(it -> files.contains(it.file()));
     }
 
     public static boolean areListed() {
@@ -70,7 +86,7 @@ public final class ProcSockets {
             return lines.skip(1)
                     .map(line -> SPACES.split(line.strip(), FIELDS + 1))
                     .filter(it -> it.length >= FIELDS)
-                    .map(it -> new Row(it[1], it[2], it[3], it[7], it[9]))
+                    .map(it -> new Row(it[1], it[2], it[3], it[5], it[7], it[9]))
                     .filter(wanted)
                     .toList();
         } catch (IOException | UncheckedIOException _) {

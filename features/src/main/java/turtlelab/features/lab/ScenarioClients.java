@@ -22,6 +22,7 @@ import turtlelab.labctl.timeline.recorder.ClientRecorder;
 public final class ScenarioClients {
     private final Map<String, String> byProcess = new ConcurrentHashMap<>();
     private final List<String> changingPrefixes = new ArrayList<>();
+    private final List<String> rewrittenPrefixes = new ArrayList<>();
     private final List<Consumer<String>> commands = new ArrayList<>();
     private Optional<ClientRecorder> recorder = Optional.empty();
 
@@ -62,13 +63,23 @@ public final class ScenarioClients {
         changingPrefixes.add(prefix);
     }
 
+    /** Makes keys with this prefix get their present values again during each later outage. */
+    public void rewriteDuringOutages(String prefix) {
+        rewrittenPrefixes.add(prefix);
+    }
+
     /** Makes a command run during each later outage. It takes the endpoints of the nodes that are not isolated. */
     public void runDuringOutages(Consumer<String> command) {
         commands.add(command);
     }
 
     OutageOptions outageOptions(Consumer<String> beforeWrite, Duration timeout) {
-        return new OutageOptions(List.copyOf(changingPrefixes), beforeWrite, List.copyOf(commands), timeout);
+        return new OutageOptions(
+                List.copyOf(changingPrefixes),
+                List.copyOf(rewrittenPrefixes),
+                beforeWrite,
+                List.copyOf(commands),
+                timeout);
     }
 
     /** Returns once the timeline has the traffic and the changes of keys so far. */
@@ -111,6 +122,7 @@ public final class ScenarioClients {
 
     void closeAll(LiveLab lab) throws InterruptedException {
         changingPrefixes.clear();
+        rewrittenPrefixes.clear();
         commands.clear();
         if (!byProcess.isEmpty()) {
             new ClientEndpoints(lab).close(byProcess.values());

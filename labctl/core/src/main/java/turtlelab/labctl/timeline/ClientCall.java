@@ -15,6 +15,11 @@ public record ClientCall(Duration at, String process, String node, TrafficEvent 
         return at.compareTo(time) > 0;
     }
 
+    /** Whether it is about a v3 key with this prefix. */
+    boolean concerns(String prefix) {
+        return !event.has(TrafficEvent.Flag.V2) && event.keys().stream().anyMatch(it -> it.overlaps(prefix));
+    }
+
     /** Whether it shows that a member serves the process with current data. */
     boolean isServed() {
         return is(Kind.READ, Kind.WRITE, Kind.WATCH_EVENTS, Kind.LEASE_GRANTED, Kind.LEASE_RENEWED);

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import turtlelab.labctl.fault.traffic.TrafficEvent.Flag;
 import turtlelab.labctl.fault.traffic.TrafficEvent.Kind;
 
@@ -73,13 +74,18 @@ public record OutageJudge(Timeline timeline, Duration until) {
     }
 
     private OutageVerdict judge(OutageSpan outage) {
+        return judge(outage, it -> applyRule(outage, it));
+    }
+
+    /** The verdict of a rule, as far as the record supports it. */
+    OutageVerdict judge(OutageSpan outage, Function<ProcessTraffic, OutageVerdict> rule) {
         var history = timeline.clients();
         if (history.isEncrypted()) {
             return OutageVerdict.unknown(outage, List.of(), "TLS hides its requests");
         }
         var process = outage.target().process();
         var traffic = ProcessTraffic.of(timeline, process, outage.from(), until);
-        var verdict = applyRule(outage, traffic);
+        var verdict = rule.apply(traffic);
         if (!history.hasAllChangesSince(outage.from())) {
             return OutageVerdict.unknown(outage, verdict.touched(), "not all changes of keys are recorded");
         }
@@ -101,13 +107,14 @@ public record OutageJudge(Timeline timeline, Duration until) {
         if (wasEnded) {
             return OutageVerdict.notTested(open.outage(), open.touched(), "a step ended it before it had recovered");
         }
-        return new OutageVerdict(open.outage(), OutageVerdict.Result.EXITED, open.touched(), open.reason(), true);
+        return new OutageVerdict(
+                open.outage(), OutageVerdict.Result.EXITED, open.touched(), open.reason(), true, open.evidence());
     }
 
     private OutageVerdict applyRule(OutageSpan outage, ProcessTraffic traffic) {
         var requests = new RequestRecovery(traffic, outage);
         return switch (outage.target().kind()) {
-            case EXPIRE_LEASES -> new LeaseRecovery(traffic, outage, timeline.clients()).judge();
+            case EXPIRE_LEASES -> new LeaseRecovery(traffic, outage, timeline.clients()).judge(_ -> true);
             case BREAK_WATCHES, BREAK_WATCHES_TWICE, COMPACT_WATCHES ->
                 judgeWatches(outage, traffic)
                         .orElseGet(() ->

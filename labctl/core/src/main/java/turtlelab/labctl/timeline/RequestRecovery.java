@@ -4,11 +4,12 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import turtlelab.labctl.fault.traffic.TrafficEvent.Kind;
 
 /** The rules for an outage that touches requests or a token: the process must be served again. */
 record RequestRecovery(ProcessTraffic traffic, OutageSpan outage) {
-    private static final String HEALED = "the outage was healed first: check the process before healing";
+    static final String HEALED = "the outage was healed first: check the process before healing";
 
     OutageVerdict judgeIsolation() {
         var member = outage.target().member();
@@ -83,7 +84,11 @@ record RequestRecovery(ProcessTraffic traffic, OutageSpan outage) {
                 .map(it -> "write to " + it.describe())
                 .toList();
         if (traffic.callsAfter(lost.get().at(), Kind.READ, Kind.WRITE).findAny().isEmpty()) {
-            return OutageVerdict.failed(outage, touched, "it has neither read nor written a key since");
+            return OutageVerdict.failed(outage, touched, "it has neither read nor written a key since")
+                    .citing(Stream.concat(
+                                    Stream.of(lost.get()),
+                                    traffic.callsAfter(lost.get().at()))
+                            .map(ClientCall::line));
         }
         return OutageVerdict.recovered(
                 outage, touched, "it was served again, which does not show whether it applied the change twice");
@@ -102,7 +107,7 @@ record RequestRecovery(ProcessTraffic traffic, OutageSpan outage) {
                 : OutageVerdict.failed(outage, List.of("token"), "it has not logged in since the refusal");
     }
 
-    private Optional<ClientCall> findFirstDuring(Kind kind) {
+    Optional<ClientCall> findFirstDuring(Kind kind) {
         return traffic.calls().stream()
                 .filter(it -> it.is(kind) && outage.mayInclude(it.at()))
                 .findFirst();

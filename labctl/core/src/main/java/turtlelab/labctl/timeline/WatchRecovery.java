@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import turtlelab.labctl.fault.model.OutageKind;
 import turtlelab.labctl.fault.traffic.TrafficEvent.Kind;
 
@@ -18,8 +19,15 @@ final class WatchRecovery {
     private final ProcessTraffic traffic;
     private final OutageSpan outage;
     private final DeliveryIndex deliveries;
+    private final boolean mentionsKeepalives;
 
     WatchRecovery(ProcessTraffic traffic, OutageSpan outage) {
+        this(traffic, outage, true);
+    }
+
+    /** A caller that finds out whether the process sends TCP keepalives needs no note about them. */
+    WatchRecovery(ProcessTraffic traffic, OutageSpan outage, boolean mentionsKeepalives) {
+        this.mentionsKeepalives = mentionsKeepalives;
         this.traffic = traffic;
         this.outage = outage;
         deliveries = new DeliveryIndex(traffic.calls());
@@ -91,10 +99,16 @@ final class WatchRecovery {
         }
         var reason = "it never received or read " + DeliveryIndex.describe(missed, range.keys());
         boolean hasStayed = !range.calls().getLast().isAfter(outage.from());
-        if (hasStayed && outage.target().kind() == OutageKind.SILENCE) {
+        if (mentionsKeepalives && hasStayed && outage.target().kind() == OutageKind.SILENCE) {
             reason += ". " + KEEPALIVE_NOTE;
         }
-        return Optional.of(OutageVerdict.failed(outage, names, reason));
+        var watch = range.latestAt(outage.from()).map(ClientCall::line);
+        var later = traffic.callsAfter(outage.from())
+                .filter(it -> !it.is(Kind.WRITE) && it.event().keys().contains(range.keys()))
+                .map(ClientCall::line);
+        var evidence = Stream.concat(
+                Stream.concat(watch.stream(), Stream.of(missed.getFirst().line())), later);
+        return Optional.of(OutageVerdict.failed(outage, names, reason).citing(evidence));
     }
 
     /** Whether the process got a change by its own effort, and not because its old watch went on. */

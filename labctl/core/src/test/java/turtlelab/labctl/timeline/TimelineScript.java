@@ -16,15 +16,17 @@ import turtlelab.common.base.RecordingClock;
 import turtlelab.common.client.AllKeysWatch;
 import turtlelab.common.client.RemoteKeySpace;
 import turtlelab.labctl.fault.model.OutageKind;
+import turtlelab.labctl.fault.outage.OutageOptions;
 import turtlelab.labctl.fault.traffic.KeyRange;
 import turtlelab.labctl.fault.traffic.TrafficEvent;
 import turtlelab.labctl.fault.traffic.TrafficEvent.Flag;
 import turtlelab.labctl.fault.traffic.TrafficEvent.Kind;
+import turtlelab.labctl.fault.traffic.WriteDigest;
 
 /**
  * A builder of timelines from events such as {@code 11 put config/a}, separated by semicolons. Each begins with its
  * second. The process is app, a range is a prefix if it ends with a slash, and revisions count from 2. Options follow:
- * {@code @turtle2}, {@code r3-5}, {@code lease7}, and flags in capitals.
+ * {@code @turtle2}, {@code r3-5}, {@code lease7}, {@code =value}, {@code if3} for the comparison of a transaction, and flags in capitals.
  */
 final class TimelineScript {
     private static final Map<String, Kind> CALLS = Map.ofEntries(
@@ -42,6 +44,7 @@ final class TimelineScript {
             Map.entry("connect", Kind.CONNECTION),
             Map.entry("undecoded", Kind.UNDECODED),
             Map.entry("grant", Kind.LEASE_GRANTED),
+            Map.entry("renew", Kind.LEASE_RENEWED),
             Map.entry("gone", Kind.LEASE_NOT_FOUND),
             Map.entry("login", Kind.LOGIN),
             Map.entry("refused", Kind.TOKEN_REFUSED));
@@ -56,13 +59,18 @@ final class TimelineScript {
     private int lastFault;
 
     TimelineScript(String script) {
+        this(script, 100);
+    }
+
+    /** Takes the second at which the timeline is read. */
+    TimelineScript(String script, int now) {
         timeline.addOfProcess("app", TimelineEvent.Kind.STARTED, Duration.ZERO, "started");
         for (var event : script.split(";", -1)) {
             var words = List.of(event.strip().split("\\s+", -1));
             advanceTo(Duration.ofSeconds(Long.parseLong(words.getFirst())));
             add(words.get(1), words.size() > 2 ? words.get(2) : "", words.subList(2, words.size()));
         }
-        advanceTo(Duration.ofSeconds(100));
+        advanceTo(Duration.ofSeconds(now));
     }
 
     /** Events of one second keep their order. */
@@ -74,6 +82,7 @@ final class TimelineScript {
         var history = timeline.clients();
         switch (verb) {
             case "put" -> change(subject, Optional.of(find(options, "=").orElse("v")), leaseIn(options));
+            case "invent" -> change(subject, Optional.of(OutageOptions.INVENTED_VALUE), 0);
             case "delete" -> change(subject, Optional.empty(), 0);
             case "outage" -> addOutage(OutageKind.valueOf(subject), options.contains("optional"));
             case "fault" -> addFault(FaultSpan.Effect.OTHER, subject);
@@ -118,6 +127,13 @@ final class TimelineScript {
         var event = TrafficEvent.of(kind, kind + " " + subject, range)
                 .withFlags(flags)
                 .withLease(leaseIn(options), 5);
+        var value = find(options, "=");
+        if (value.isPresent()) {
+            var comparison = find(options, "if");
+            var form = comparison.isPresent() ? WriteDigest.Form.TRANSACTION : WriteDigest.Form.PUT;
+            event = event.withWrite(new WriteDigest(
+                    form, Objects.hash(subject, value, comparison), value.get().hashCode()));
+        }
         event = switch (kind) {
             case WATCH_CREATED -> event.withRevisions(first, Long.MAX_VALUE);
             case WATCH_EVENTS -> event.withRevisions(first, last);

@@ -6,13 +6,14 @@ import java.util.stream.Stream;
 import turtlelab.labctl.fault.model.Fault;
 import turtlelab.labctl.fault.traffic.ClientState;
 
-/** A writer of the keys that change during one outage. It touches only its own keys, and runs the user's commands. */
+/** A writer of the keys that change during one outage. It alters only its own keys, and runs the user's commands. */
 final class KeyChanger {
     private static final String NAME = "outage-";
     private static final int CREATED_KEYS = 3;
 
     private final OutageContext context;
     private final OutageTarget target;
+    private final KeyRewriter rewriter;
     private final List<String> keysToDelete = new ArrayList<>();
 
     /** An outage that changes the keys at some point of its course. */
@@ -23,13 +24,14 @@ final class KeyChanger {
     KeyChanger(OutageContext context) {
         this.context = context;
         this.target = context.target();
+        this.rewriter = KeyRewriter.of(context);
     }
 
     /** Shows the client's watches a key, which the injection then deletes. The key is gone even if that fails. */
     static Fault runWithDeletion(OutageContext context, Injection injection) throws InterruptedException {
         var keys = new KeyChanger(context);
         try {
-            for (var prefix : context.aim().prefixes()) {
+            for (var prefix : context.changedPrefixes()) {
                 keys.showKeyToDelete(prefix + NAME + 0);
             }
             return injection.run(keys);
@@ -64,9 +66,10 @@ final class KeyChanger {
     /** The deletions come first, so that the number of keys never exceeds its final value. */
     void change() throws InterruptedException {
         deleteShownKeys();
-        for (var prefix : context.aim().prefixes()) {
+        for (var prefix : context.changedPrefixes()) {
             changeUnder(prefix);
         }
+        rewriter.rewrite();
         context.options().commands().forEach(it -> it.accept(target.endpoints()));
     }
 

@@ -8,6 +8,7 @@ import java.net.URLEncoder;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -21,6 +22,7 @@ import turtlelab.common.client.GatewayCluster;
 import turtlelab.common.client.GatewayException;
 import turtlelab.common.client.Login;
 import turtlelab.common.client.RangeQuery;
+import turtlelab.common.client.RemoteKeySpace;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.client.NodeClient;
@@ -32,6 +34,8 @@ import turtlelab.labctl.lab.LiveLab;
 /** The target of an outage in a running lab. Its requests stay with a node that answers. */
 final class LiveOutageTarget implements OutageTarget {
     private static final Duration RETRY_PAUSE = Duration.ofMillis(100);
+
+    private static final int MAX_LISTED_KEYS = 1_000;
 
     private final LiveLab lab;
     private final ClientProbe probe;
@@ -104,6 +108,20 @@ final class LiveOutageTarget implements OutageTarget {
     @Override
     public void delete(String key) throws InterruptedException {
         update(it -> it.keys().delete(key));
+    }
+
+    @Override
+    public List<String> listKeys(String prefix) throws InterruptedException {
+        var items = call(it -> it.keys().read(RangeQuery.ofPrefix(prefix).withLimit(MAX_LISTED_KEYS)));
+        return items.all().stream()
+                .sorted(Comparator.comparing(it -> it.lease() != 0))
+                .map(RemoteKeySpace.Item::key)
+                .toList();
+    }
+
+    @Override
+    public boolean rewrite(String key) throws InterruptedException {
+        return call(it -> it.keys().rewrite(key));
     }
 
     @Override

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import turtlelab.common.base.Deadline;
 import turtlelab.labctl.fault.model.Fault;
 import turtlelab.labctl.fault.model.FaultSpec;
@@ -27,10 +28,16 @@ record OutageContext(OutageTarget target, OutageFaults faults, FaultSpec spec, O
         return spec.groups().getFirst().getFirst();
     }
 
-    OutageAim aim() {
+    /** The prefixes under which labctl creates keys of its own. */
+    List<String> changedPrefixes() {
         var prefixes = new LinkedHashSet<>(options.prefixes());
         spec.changedPrefix().ifPresent(prefixes::add);
-        return new OutageAim(List.copyOf(prefixes));
+        return List.copyOf(prefixes);
+    }
+
+    OutageAim aim() {
+        return new OutageAim(Stream.concat(changedPrefixes().stream(), options.rewritten().stream())
+                .toList());
     }
 
     /** Runs the action under the outage's own fault. */

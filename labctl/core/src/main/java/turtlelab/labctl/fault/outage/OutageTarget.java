@@ -2,6 +2,7 @@ package turtlelab.labctl.fault.outage;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import turtlelab.common.base.Clock;
@@ -36,6 +37,12 @@ interface OutageTarget {
     long put(String key, String value) throws InterruptedException;
 
     void delete(String key) throws InterruptedException;
+
+    /** Some of the keys with this prefix. Those with a lease come last, since they may be gone a moment later. */
+    List<String> listKeys(String prefix) throws InterruptedException;
+
+    /** Writes a key's present value again, and returns whether it exists. */
+    boolean rewrite(String key) throws InterruptedException;
 
     void compact(long revision) throws InterruptedException;
 

@@ -147,7 +147,7 @@ final class CallDescriber {
         return event.withFlags(isComplete ? Set.of() : Set.of(Flag.MORE_KEYS));
     }
 
-    private static Message requestOf(RequestOp operation) {
+    static Message requestOf(RequestOp operation) {
         return switch (operation.getRequestCase()) {
             case REQUEST_RANGE -> operation.getRequestRange();
             case REQUEST_PUT -> operation.getRequestPut();

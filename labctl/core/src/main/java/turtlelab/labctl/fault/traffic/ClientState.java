@@ -38,7 +38,7 @@ public record ClientState(
     public record Watch(String node, KeyRange keys, boolean onV2, long delivered) {}
 
     /** A range that is read repeatedly, and the node that has served it last. */
-    public record Poll(String node, KeyRange keys) {}
+    public record Poll(String node, KeyRange keys, boolean isSerializable) {}
 
     public long count(Kind kind) {
         return counts.getOrDefault(kind, 0L);

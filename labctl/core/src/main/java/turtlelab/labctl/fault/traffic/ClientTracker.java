@@ -27,7 +27,7 @@ final class ClientTracker {
     private int lastSpentFault;
     private boolean isResetDue;
 
-    private record Read(String node, boolean isRepeated) {}
+    private record Read(String node, boolean isRepeated, boolean isSerializable) {}
 
     void setFaults(ClientFaults next) {
         var working = connections.stream().filter(it -> !it.isSilent()).toList();
@@ -81,7 +81,8 @@ final class ClientTracker {
             }
             case LEASE_GRANTED, LEASE_RENEWED -> leases.putLast(event.lease().id(), event.lease());
             case LEASE_REVOKED, LEASE_NOT_FOUND -> leases.remove(event.lease().id());
-            case READ, SERIALIZABLE_READ -> event.keys().forEach(it -> noteRead(node, it));
+            case READ, SERIALIZABLE_READ ->
+                event.keys().forEach(it -> noteRead(node, it, event.kind() == Kind.SERIALIZABLE_READ));
             case LOGIN -> user = loginUser;
             default -> {}
         }
@@ -91,8 +92,8 @@ final class ClientTracker {
         }
     }
 
-    private void noteRead(String node, KeyRange keys) {
-        reads.putFirst(keys, new Read(node, reads.containsKey(keys)));
+    private void noteRead(String node, KeyRange keys, boolean isSerializable) {
+        reads.putFirst(keys, new Read(node, reads.containsKey(keys), isSerializable));
         if (reads.size() > MAX_READS) {
             reads.pollLastEntry();
         }
@@ -118,7 +119,8 @@ final class ClientTracker {
                         .toList(),
                 reads.entrySet().stream()
                         .filter(it -> it.getValue().isRepeated())
-                        .map(it -> new ClientState.Poll(it.getValue().node(), it.getKey()))
+                        .map(it -> new ClientState.Poll(
+                                it.getValue().node(), it.getKey(), it.getValue().isSerializable()))
                         .toList(),
                 List.copyOf(leases.values()),
                 lastNode,

@@ -23,6 +23,11 @@ public record KeyRange(String key, String end) {
         return of(key, ByteString.EMPTY);
     }
 
+    /** The range of one key. */
+    public static KeyRange ofKey(String key) {
+        return of(ByteString.copyFromUtf8(key));
+    }
+
     private static String toCharacters(ByteString bytes) {
         return bytes.substring(0, Math.min(bytes.size(), MAX_BYTES)).toString(ISO_8859_1);
     }
@@ -46,6 +51,23 @@ public record KeyRange(String key, String end) {
         return contains(prefix) || key.startsWith(toCharacters(ByteString.copyFromUtf8(prefix)));
     }
 
+    /** The key, or the beginning that the keys of the range have in common. */
+    public String commonPrefix() {
+        if (coversOneKey() || coversPrefix()) {
+            return toFullText(key);
+        }
+        int length = 0;
+        while (length < Math.min(key.length(), end.length()) && key.charAt(length) == end.charAt(length)) {
+            length++;
+        }
+        return end.equals(NO_END) ? "" : toFullText(key.substring(0, length));
+    }
+
+    public boolean coversPrefix() {
+        int last = key.length() - 1;
+        return last >= 0 && end.equals(key.substring(0, last) + (char) (key.charAt(last) + 1));
+    }
+
     /** The range as text, in which a prefix ends with an asterisk. */
     public String describe() {
         if (end.isEmpty()) {
@@ -54,12 +76,14 @@ public record KeyRange(String key, String end) {
         if (end.equals(NO_END)) {
             return key.equals(NO_END) ? "*" : toText(key) + " and later keys";
         }
-        int last = key.length() - 1;
-        boolean isPrefix = last >= 0 && end.equals(key.substring(0, last) + (char) (key.charAt(last) + 1));
-        return toText(key) + (isPrefix ? "*" : " up to " + toText(end));
+        return toText(key) + (coversPrefix() ? "*" : " up to " + toText(end));
     }
 
     private static String toText(String characters) {
-        return TrafficEvent.shortenKey(new String(characters.getBytes(ISO_8859_1), UTF_8));
+        return TrafficEvent.shortenKey(toFullText(characters));
+    }
+
+    private static String toFullText(String characters) {
+        return new String(characters.getBytes(ISO_8859_1), UTF_8);
     }
 }

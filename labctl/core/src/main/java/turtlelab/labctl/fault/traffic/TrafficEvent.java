@@ -14,7 +14,13 @@ import turtlelab.common.text.Printable;
  * @param revisions those that a read or a watch's events have told the client, or from which a new watch reports
  */
 public record TrafficEvent(
-        Kind kind, String text, List<KeyRange> keys, Revisions revisions, Lease lease, Set<Flag> flags) {
+        Kind kind,
+        String text,
+        List<KeyRange> keys,
+        Revisions revisions,
+        Lease lease,
+        Set<Flag> flags,
+        WriteDigest write) {
     private static final int MAX_TEXT = 300;
     private static final int MAX_KEY = 80;
     private static final int MAX_VALUE = 32;
@@ -92,16 +98,17 @@ public record TrafficEvent(
         text = shorten(text, MAX_TEXT);
         keys = keys.stream().distinct().limit(MAX_RANGES).toList();
         flags = Set.copyOf(Objects.requireNonNullElse(flags, Set.of())); // the daemon of an earlier release has none
+        write = Objects.requireNonNullElse(write, WriteDigest.NONE);
     }
 
     public static TrafficEvent of(Kind kind, String text, KeyRange... keys) {
-        return new TrafficEvent(kind, text, List.of(keys), Revisions.NONE, Lease.NONE, Set.of());
+        return new TrafficEvent(kind, text, List.of(keys), Revisions.NONE, Lease.NONE, Set.of(), WriteDigest.NONE);
     }
 
     /** This request with its result. */
     TrafficEvent withResult(Kind other, String result) {
         return new TrafficEvent(
-                other, shorten(text, MAX_TEXT - MAX_KEY) + ": " + result, keys, revisions, lease, flags);
+                other, shorten(text, MAX_TEXT - MAX_KEY) + ": " + result, keys, revisions, lease, flags, write);
     }
 
     /** This request with an error, which is of the given kind unless it refuses the client's token. */
@@ -110,20 +117,24 @@ public record TrafficEvent(
     }
 
     public TrafficEvent withRevisions(long first, long last) {
-        return new TrafficEvent(kind, text, keys, new Revisions(first, last), lease, flags);
+        return new TrafficEvent(kind, text, keys, new Revisions(first, last), lease, flags, write);
     }
 
     public TrafficEvent withLease(long id, long ttl) {
-        return new TrafficEvent(kind, text, keys, revisions, new Lease(id, ttl), flags);
+        return new TrafficEvent(kind, text, keys, revisions, new Lease(id, ttl), flags, write);
     }
 
     TrafficEvent withKeys(KeyRange range) {
-        return new TrafficEvent(kind, text, List.of(range), revisions, lease, flags);
+        return new TrafficEvent(kind, text, List.of(range), revisions, lease, flags, write);
     }
 
     /** This event with these flags, in place of any others. */
     public TrafficEvent withFlags(Set<Flag> others) {
-        return new TrafficEvent(kind, text, keys, revisions, lease, others);
+        return new TrafficEvent(kind, text, keys, revisions, lease, others, write);
+    }
+
+    public TrafficEvent withWrite(WriteDigest digest) {
+        return new TrafficEvent(kind, text, keys, revisions, lease, flags, digest);
     }
 
     public boolean has(Flag flag) {

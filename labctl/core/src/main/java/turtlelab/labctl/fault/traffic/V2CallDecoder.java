@@ -2,7 +2,6 @@ package turtlelab.labctl.fault.traffic;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.google.protobuf.ByteString;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import java.util.List;
 import java.util.Optional;
@@ -29,7 +28,7 @@ final class V2CallDecoder implements CallDecoder {
 
     V2CallDecoder(String verb, QueryStringDecoder target, Listener listener) {
         this.listener = listener;
-        var key = KeyRange.of(ByteString.copyFromUtf8(target.path().substring(KEYS.length())));
+        var key = KeyRange.ofKey(target.path().substring(KEYS.length()));
         var text = new StringBuilder("v2 " + verb + " " + key.describe());
         for (var name : SHOWN_OPTIONS) {
             target.parameters().getOrDefault(name, List.of()).forEach(it -> text.append(" " + name + "=" + it));

@@ -65,7 +65,7 @@ final class V3CallDecoder implements CallDecoder {
             if (request.get() instanceof AuthenticateRequest it) {
                 listener.onUser(it.getName());
             }
-            unanswered.add(CallDescriber.describeRequest(request.get()));
+            unanswered.add(CallDescriber.describeRequest(request.get()).withWrite(WriteDigest.of(request.get())));
         }
     }
 

@@ -154,6 +154,17 @@ final class FakeOutageTarget implements OutageTarget, OutageFaults {
         record("delete", key, Optional.empty());
     }
 
+    @Override
+    public List<String> listKeys(String prefix) {
+        return keys.keySet().stream().filter(it -> it.startsWith(prefix)).toList();
+    }
+
+    @Override
+    public boolean rewrite(String key) {
+        record("rewrite", key, Optional.of(keys.get(key)));
+        return true;
+    }
+
     private void record(String verb, String key, Optional<String> value) {
         acts.add(verb + " " + key);
         history.add(new AllKeysWatch.Change(revision() + 1, key, value, 0));

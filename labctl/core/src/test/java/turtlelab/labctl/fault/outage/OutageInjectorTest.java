@@ -28,11 +28,12 @@ class OutageInjectorTest {
             "put c/outage-1, put c/outage-2, put c/outage-3, put c/outage-1, put c/outage-3";
 
     private final FakeOutageTarget lab = new FakeOutageTarget();
+    private final List<String> rewritten = new ArrayList<>();
     private final List<String> announced = new ArrayList<>();
     private final List<Consumer<String>> commands = new ArrayList<>();
 
     private Fault inject(String spec) throws InterruptedException {
-        var options = new OutageOptions(List.of(), announced::add, commands, Duration.ofSeconds(30));
+        var options = new OutageOptions(List.of(), rewritten, announced::add, commands, Duration.ofSeconds(30));
         return OutageInjector.inject(new OutageContext(lab, lab, FaultSpec.parse(spec), options));
     }
 
@@ -164,11 +165,11 @@ class OutageInjectorTest {
         var aim = new OutageAim(List.of("c/"));
         lab.watch("quiet", "a/", 0);
         lab.watch("busy", "b/", 7);
-        lab.polls.add(new ClientState.Poll("other", FakeOutageTarget.rangeOf("d/")));
+        lab.polls.add(new ClientState.Poll("other", FakeOutageTarget.rangeOf("d/"), false));
         assertThat(aim.pickMember(lab.readClient())).isEqualTo("busy");
         assertThat(aim.isUsedBy(lab.readClient())).isFalse();
 
-        lab.polls.add(new ClientState.Poll("polled", FakeOutageTarget.rangeOf("c/")));
+        lab.polls.add(new ClientState.Poll("polled", FakeOutageTarget.rangeOf("c/"), false));
         assertThat(aim.pickMember(lab.readClient())).isEqualTo("polled");
         assertThat(aim.isUsedBy(lab.readClient())).isTrue();
 
@@ -279,5 +280,35 @@ class OutageInjectorTest {
         var taken = Stream.of(OutageKind.values()).filter(it -> OutageInjector.concerns(it, lab.readClient(), isTls));
 
         assertThat(taken.map(OutageKind::name).collect(Collectors.joining(" "))).isEqualTo(outages);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        break-watches   | c/a/1 c/a/2 c/a/3 c/b/1 c/x | rewrite c/a/1, rewrite c/a/2, rewrite c/b/1
+        break-watches   | c/b/1                       | rewrite c/b/1
+        break-watches   | c/x d/a                     | put c/a/labctl
+        compact-watches | c/a/1                       | rewrite c/a/1
+        """)
+    void keysAreWrittenAgainAndInventedOnlyIfThereAreNone(String outage, String keys, String course) throws Exception {
+        List.of("c/a/", "c/b/", "d/").forEach(it -> lab.watch("turtle1", it, 0));
+        List.of(keys.split(" ", -1)).forEach(it -> lab.keys.put(it, "mine"));
+        rewritten.add("c/");
+
+        inject(outage + " app");
+
+        assertThat(acts())
+                .startsWith("add " + outage + " app, " + course + ", put labctl-unwatched, delete labctl-unwatched, ");
+        assertThat(List.of(keys.split(" ", -1))).allMatch(it -> lab.keys.get(it).equals("mine"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 'add isolate-member app (turtle2), put c/labctl'", "false, add isolate-member app (turtle2)"})
+    void onlyASerializablePollNeedsAnInventedKey(boolean isSerializable, String course) throws Exception {
+        lab.polls.add(new ClientState.Poll("turtle2", FakeOutageTarget.rangeOf("c/"), isSerializable));
+        rewritten.add("c/");
+
+        inject("isolate-member app");
+
+        assertThat(acts()).isEqualTo(course);
     }
 }

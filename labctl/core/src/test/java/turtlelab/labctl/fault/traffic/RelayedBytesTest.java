@@ -108,6 +108,6 @@ class RelayedBytesTest extends TrafficFixture {
                 .map(it -> it.covers("h") + " " + it.covers("k") + " " + it.flags())
                 .containsExactly("true false []", "true true []", "true true [COUNT_ONLY]");
         assertThat(recorder.stateOf("app").polls())
-                .containsExactly(new ClientState.Poll("turtle1", new KeyRange("a", "z")));
+                .containsExactly(new ClientState.Poll("turtle1", new KeyRange("a", "z"), false));
     }
 }
