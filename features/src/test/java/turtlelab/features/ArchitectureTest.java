@@ -15,7 +15,7 @@ class ArchitectureTest implements LayeringRules {
             List.of("questions"),
             List.of("abilities"),
             List.of("lab"),
-            List.of("process", "timeline"),
+            List.of("process", "review", "timeline"),
             List.of("base"));
 
     @Override

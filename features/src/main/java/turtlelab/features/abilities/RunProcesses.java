@@ -279,20 +279,23 @@ public final class RunProcesses implements Ability, HasTeardown, ProcessOutputs 
     }
 
     private void requireNoBypass(BackgroundProcess process) {
+        findBypass(process).ifPresent(it -> {
+            throw new AssertionError(("the fault misses the process %s, which is also connected to %s:"
+                            + " make it use only ETCDCTL_ENDPOINTS,"
+                            + " without syncing its endpoints from the member list")
+                    .formatted(process.name(), it));
+        });
+    }
+
+    /** The address of a node to which the process is connected by another way than its endpoints. */
+    public Optional<String> findBypass(BackgroundProcess process) {
         var lab = holder.lab();
         var advertised = lab.turtles().stream()
                 .map(new ClientEndpoints(lab.live())::upstream)
                 .toList();
-        var direct = ProcSockets.connectedTo(advertised, process.group().pids());
-        if (!direct.isEmpty()) {
-            throw new AssertionError(("the fault misses the process %s, which is also connected to %s:%d:"
-                            + " make it use only ETCDCTL_ENDPOINTS,"
-                            + " without syncing its endpoints from the member list")
-                    .formatted(
-                            process.name(),
-                            direct.getFirst().getHostString(),
-                            direct.getFirst().getPort()));
-        }
+        return ProcSockets.connectedTo(advertised, process.group().pids()).stream()
+                .findFirst()
+                .map(it -> it.getHostString() + ":" + it.getPort());
     }
 
     /** Warns of faults on endpoints that carried nothing. Short connections escape {@link #requireNoBypass}. */

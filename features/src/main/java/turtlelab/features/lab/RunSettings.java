@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntFunction;
+import turtlelab.features.review.ReviewLog;
 import turtlelab.labctl.lab.LabSpec;
 import turtlelab.labctl.provider.CliSession;
 import turtlelab.labctl.scenario.TestPlan;
@@ -19,6 +20,7 @@ import turtlelab.labctl.scenario.TestPlan;
  * @param session the user's working directory and environment, for commands
  * @param seed the seed of random faults
  * @param tested collects the descriptions of the labs that were used
+ * @param review collects what steps have learned about a program
  */
 public record RunSettings(
         LabSpec spec,
@@ -27,7 +29,8 @@ public record RunSettings(
         CliSession session,
         TestPlan.Strictness strictness,
         long seed,
-        Set<String> tested) {
+        Set<String> tested,
+        ReviewLog review) {
 
     private static final AtomicReference<RunSettings> CURRENT = new AtomicReference<>();
 
@@ -39,7 +42,7 @@ public record RunSettings(
             CliSession session,
             TestPlan.Strictness strictness,
             long seed) {
-        this(spec, sites, evidence, session, strictness, seed, new ConcurrentSkipListSet<>());
+        this(spec, sites, evidence, session, strictness, seed, new ConcurrentSkipListSet<>(), new ReviewLog());
     }
 
     public static RunSettings current() {

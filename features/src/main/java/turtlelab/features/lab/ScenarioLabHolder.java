@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import turtlelab.common.base.Clock;
 import turtlelab.drivers.exec.LabException;
+import turtlelab.features.review.Assessment;
 import turtlelab.labctl.timeline.OutageJudge;
 import turtlelab.labctl.timeline.OutageVerdict;
 import turtlelab.labctl.timeline.Timeline;
@@ -21,6 +22,7 @@ public final class ScenarioLabHolder {
     private Timeline timeline = new Timeline(Clock.SYSTEM);
     private ScenarioWarnings warnings = new ScenarioWarnings();
     private Optional<List<OutageVerdict>> verdicts = Optional.empty();
+    private Optional<Assessment> assessment = Optional.empty();
     private Consumer<Duration> onForeignFault = _ -> {};
 
     /** The holder of this thread's scenario. */
@@ -32,6 +34,16 @@ public final class ScenarioLabHolder {
         timeline = new Timeline(Clock.SYSTEM);
         warnings = new ScenarioWarnings();
         verdicts = Optional.empty();
+        assessment = Optional.empty();
+    }
+
+    public void setAssessment(Assessment latest) {
+        assessment = Optional.of(latest);
+    }
+
+    /** What the scenario's latest step about an obligation has found. */
+    public Optional<Assessment> assessment() {
+        return assessment;
     }
 
     /** Fixes the verdicts on the outages, before the cleanup heals them and stops the processes. */

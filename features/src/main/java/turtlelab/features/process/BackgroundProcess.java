@@ -98,7 +98,8 @@ public final class BackgroundProcess {
                 .findFirst();
     }
 
-    private String describeLastLine() {
+    /** The end of a sentence about its exit; empty if it has printed nothing. */
+    public String describeLastLine() {
         var lines = group.output().strip().lines().toList();
         return lines.isEmpty() ? "" : "; its last line: " + TimelineText.shorten(lines.getLast());
     }

@@ -30,7 +30,7 @@ record FailurePanel(String id, ScenarioResult result, String step) {
     String summary(Optional<Path> page, long seed) {
         var link =
                 page.map(it -> "<p>" + link(String.valueOf(it.getFileName()), "The timeline and all steps") + "</p>");
-        return panel(seed, (result.excerpt().isEmpty() ? "" : preformatted(result.excerpt())) + link.orElse(""));
+        return panel(seed, (result.excerpt().isEmpty() ? "" : preformat(result.excerpt())) + link.orElse(""));
     }
 
     /** The form with the picture, for a page in this folder. */
@@ -38,7 +38,7 @@ record FailurePanel(String id, ScenarioResult result, String step) {
         var html = new StringBuilder();
         var picture = result.findEvidence(FailureEvidence.PICTURE);
         if (picture.isPresent()) {
-            html.append(Files.readString(picture.get())).append(preformatted(result.excerpt()));
+            html.append(Files.readString(picture.get())).append(preformat(result.excerpt()));
         }
         var links = new ArrayList<String>();
         for (var name : List.of(FailureEvidence.TIMELINE, FailureEvidence.SCRIPT)) {
@@ -52,20 +52,20 @@ record FailurePanel(String id, ScenarioResult result, String step) {
     private String panel(long seed, String html) {
         var location = result.step().isEmpty() ? result.location() : result.step();
         return PANEL.formatted(
-                escape(result.name()), escape(step), escape(location), seed, preformatted(result.message()) + html);
+                escape(result.name()), escape(step), escape(location), seed, preformat(result.message()) + html);
     }
 
-    private static String link(String target, String text) {
+    static String link(String target, String text) {
         return "<a href=\"%s\">%s</a>".formatted(escape(target), text);
     }
 
-    private static String preformatted(String text) {
+    static String preformat(String text) {
         var lines = text.lines().map(FailurePanel::escape).collect(Collectors.joining("\n"));
         return "<pre style=\"white-space:pre-wrap;font-family:monospace;max-height:32em;overflow:auto\">" + lines
                 + "</pre>";
     }
 
-    private static String escape(String text) {
+    static String escape(String text) {
         return StringEscapeUtils.escapeHtml4(Printable.line(text));
     }
 }

@@ -32,7 +32,7 @@ final class FeaturePrecheck implements ConcurrentEventListener {
     private final FeatureLocations locations;
     private final TestPlan.Strictness strictness;
     private final ClaimCheck claims = new ClaimCheck();
-    private final Set<Path> scripts = new HashSet<>();
+    private final Set<Path> inputs = new HashSet<>();
     private final OwnSteps ownSteps = new OwnSteps();
     private final Set<String> warnings = new LinkedHashSet<>();
     private final Set<String> problems = new LinkedHashSet<>();
@@ -43,12 +43,12 @@ final class FeaturePrecheck implements ConcurrentEventListener {
     FeaturePrecheck(FeatureLocations locations, TestPlan.Strictness strictness) {
         this.locations = locations;
         this.strictness = strictness;
-        this.usage = new StepUsageCheck(locations.folder(), scripts::add);
+        this.usage = new StepUsageCheck(locations.folder(), inputs::add);
     }
 
-    /** The files of the fault scripts that steps run. */
-    Set<Path> scripts() {
-        return Set.copyOf(scripts);
+    /** The files that the run needs: its features, and the fault scripts that steps run. */
+    Set<Path> inputs() {
+        return Set.copyOf(inputs);
     }
 
     /** What the check found that this run does not refuse. */
@@ -106,10 +106,17 @@ final class FeaturePrecheck implements ConcurrentEventListener {
         publisher.registerHandlerFor(Envelope.class, new OutlineCheck(locations, warnings::add)::check);
         claims.setEventPublisher(publisher);
         publisher.registerHandlerFor(TestSourceRead.class, this::checkEncoding);
+        publisher.registerHandlerFor(TestSourceRead.class, this::noteFeature);
         publisher.registerHandlerFor(
                 TestSourceParsed.class, it -> it.getNodes().forEach(node -> checkExamples(it.getUri(), node)));
         publisher.registerHandlerFor(TestStepFinished.class, this::checkStep);
         publisher.registerHandlerFor(TestCaseStarted.class, this::checkScenario);
+    }
+
+    private void noteFeature(TestSourceRead event) {
+        if ("file".equals(event.getUri().getScheme())) {
+            inputs.add(Path.of(event.getUri()).normalize());
+        }
     }
 
     private void checkEncoding(TestSourceRead event) {
@@ -134,7 +141,7 @@ final class FeaturePrecheck implements ConcurrentEventListener {
     }
 
     private void checkScenario(TestCaseStarted event) {
-        usage = new StepUsageCheck(locations.folder(), scripts::add);
+        usage = new StepUsageCheck(locations.folder(), inputs::add);
         scenarios++;
         var scenario = event.getTestCase();
         new UncheckedFaultsCheck(locations, warnings::add).check(scenario, claims);

@@ -13,7 +13,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
-import java.util.stream.Collectors;
 import net.thucydides.core.reports.html.HtmlAggregateStoryReporter;
 import org.apache.commons.text.StringEscapeUtils;
 import turtlelab.common.base.IoErrors;
@@ -25,6 +24,7 @@ import turtlelab.drivers.exec.LabException;
 record ReportFolder(Path path) {
     static final String HTML = "index.html";
     static final String JUNIT = "junit.xml";
+    static final String FEATURE = "program.feature";
 
     private static final String MARKER = ".labctl-report";
     private static final String BELOW_TITLE = "<div id=\"contenttop\">";
@@ -55,20 +55,20 @@ record ReportFolder(Path path) {
     /**
      * Replaces an earlier report, whose results Serenity would merge with the new ones.
      *
-     * @param scripts files that the run needs, which stay if the earlier report has them
+     * @param inputs files that the run needs, which stay if the earlier report has them
      * @throws LabException if the folder has other contents
      */
-    void prepare(Set<Path> scripts) throws IOException {
+    void prepare(Set<Path> inputs) throws IOException {
         var kept = new HashMap<Path, byte[]>();
-        for (var script : scripts) {
-            if (script.startsWith(path) && Files.isRegularFile(script)) {
-                kept.put(script, Files.readAllBytes(script));
+        for (var input : inputs) {
+            if (input.startsWith(path) && Files.isRegularFile(input)) {
+                kept.put(input, Files.readAllBytes(input));
             }
         }
         clear();
-        for (var script : kept.entrySet()) {
-            Files.createDirectories(script.getKey().resolveSibling(""));
-            Files.write(script.getKey(), script.getValue());
+        for (var input : kept.entrySet()) {
+            Files.createDirectories(input.getKey().resolveSibling(""));
+            Files.write(input.getKey(), input.getValue());
         }
     }
 
@@ -129,9 +129,9 @@ record ReportFolder(Path path) {
         }
     }
 
-    /** Puts the failures at the top of the rendered first page, and their timelines on their own pages. */
-    void addFailures(List<FailurePanel> failures, long seed) throws IOException {
-        if (failures.isEmpty()) {
+    /** Puts the review and the other failures at the top of the first page, and timelines on the failures' pages. */
+    void addResults(Review review, List<FailurePanel> failures, long seed) throws IOException {
+        if (failures.isEmpty() && review.lines().isEmpty()) {
             return;
         }
         var pages = new HashMap<String, Path>();
@@ -140,7 +140,7 @@ record ReportFolder(Path path) {
             var details = new StringBuilder();
             for (var failure : failures) {
                 if (text.contains("Scenario " + failure.id()) && text.contains(ABOVE_STEPS)) {
-                    pages.put(failure.id(), page);
+                    pages.put(failure.result().location(), page);
                     details.append(failure.details(path, seed));
                 }
             }
@@ -148,8 +148,18 @@ record ReportFolder(Path path) {
                 insert(page, ABOVE_STEPS, details.toString());
             }
         }
-        var summaries = failures.stream().map(it -> it.summary(Optional.ofNullable(pages.get(it.id())), seed));
-        insert(path.resolve(HTML), BELOW_TITLE, summaries.collect(Collectors.joining()));
+        var html = new StringBuilder();
+        if (!review.lines().isEmpty()) {
+            html.append(new ReviewPanel(review)
+                    .html(pages, Optional.of(path.resolve(FEATURE)).filter(Files::exists)));
+        }
+        for (var failure : failures) {
+            if (!review.explains(failure.result())) {
+                html.append(failure.summary(
+                        Optional.ofNullable(pages.get(failure.result().location())), seed));
+            }
+        }
+        insert(path.resolve(HTML), BELOW_TITLE, html.toString());
     }
 
     private static void insert(Path page, String before, String html) throws IOException {

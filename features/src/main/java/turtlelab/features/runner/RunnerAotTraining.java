@@ -43,7 +43,8 @@ public final class RunnerAotTraining {
                     1,
                     new TestPlan.Strictness(false, false),
                     new TestPlan.Seeds(0, 1),
-                    output);
+                    output,
+                    Optional.empty());
             exit = new CucumberFeatureRunner().run(plan, Labctl.session(Map.of(), folder));
         } finally {
             FileTree.remove(folder);

@@ -25,6 +25,7 @@ import turtlelab.features.steps.LabSteps;
 import turtlelab.features.steps.LeaseSteps;
 import turtlelab.features.steps.LockSteps;
 import turtlelab.features.steps.MemberSteps;
+import turtlelab.features.steps.ObligationSteps;
 import turtlelab.features.steps.OutageSteps;
 import turtlelab.features.steps.OutputSteps;
 import turtlelab.features.steps.ProcessSteps;
@@ -33,6 +34,7 @@ import turtlelab.features.steps.ScriptSteps;
 import turtlelab.features.steps.SnapshotSteps;
 import turtlelab.features.steps.StepDoc;
 import turtlelab.features.steps.TransactionSteps;
+import turtlelab.features.steps.UsageSteps;
 import turtlelab.features.steps.V2Steps;
 import turtlelab.features.steps.WatchSteps;
 
@@ -55,7 +57,9 @@ final class StepCatalog {
             OutputSteps.class,
             ConnectionSteps.class,
             OutageSteps.class,
+            UsageSteps.class,
             RecoverySteps.class,
+            ObligationSteps.class,
             InvariantSteps.class,
             ScriptSteps.class,
             V2Steps.class);

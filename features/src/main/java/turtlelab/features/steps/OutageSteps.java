@@ -3,17 +3,32 @@ package turtlelab.features.steps;
 import static turtlelab.features.steps.StepParameters.theLab;
 import static turtlelab.features.steps.StepParameters.theOperator;
 
+import io.cucumber.java.Before;
 import io.cucumber.java.en.Given;
 import io.cucumber.java.en.When;
 import turtlelab.features.abilities.RunCommands;
 import turtlelab.features.abilities.RunProcesses;
+import turtlelab.features.base.Skip;
+import turtlelab.features.base.Waits;
+import turtlelab.features.lab.ScenarioLabHolder;
+import turtlelab.features.process.BackgroundProcess;
+import turtlelab.features.review.Assessment;
 import turtlelab.features.tasks.InjectFaults;
 import turtlelab.labctl.fault.model.FaultKind;
 import turtlelab.labctl.fault.model.FaultSpec;
+import turtlelab.labctl.fault.outage.OutageNotMetException;
 
 /** Steps for the outages that every client of etcd must survive. Each ends once the process has met its outage. */
 @StepDoc("Client outages")
 public final class OutageSteps {
+    private boolean isOptional;
+
+    /** Under this tag, an outage that the process cannot meet skips the scenario. */
+    @Before("@if-possible")
+    public void makeOptional() {
+        isOptional = true;
+    }
+
     @StepDoc(
             order = 0,
             value = "During each later outage, labctl creates three keys there, from `outage-1` on,"
@@ -26,6 +41,16 @@ public final class OutageSteps {
 
     @StepDoc(
             order = 1,
+            value = "During each later outage, a few of these keys that the process watches or reads serializably get"
+                    + " their present values again. If there is no such key, labctl invents one."
+                    + " It also puts and deletes `labctl-unwatched`.")
+    @Given("the keys under {string} are written again during every outage")
+    public void rewriteKeys(String prefix) {
+        theLab().clients().rewriteDuringOutages(prefix);
+    }
+
+    @StepDoc(
+            order = 2,
             value = "Runs it once during each later outage, for keys whose values the process parses."
                     + " It must succeed within 60 seconds.")
     @Given("the command {string} runs during every outage")
@@ -35,7 +60,7 @@ public final class OutageSteps {
     }
 
     @StepDoc(
-            order = 2,
+            order = 3,
             traits = StepDoc.Trait.CLIENT_OUTAGE,
             value = "Cuts it off until 2 seconds after its leases have expired, and reconnects it."
                     + " It does not wait for a TTL above 10 minutes.")
@@ -120,7 +145,7 @@ public final class OutageSteps {
         inject(FaultKind.INVALIDATE_TOKEN, name);
     }
 
-    private static void inject(FaultKind outage, String name) {
+    private void inject(FaultKind outage, String name) {
         inject(describe(outage, name));
     }
 
@@ -130,8 +155,28 @@ public final class OutageSteps {
         return FaultSpec.parse(outage.label() + " " + process.client());
     }
 
-    private static void inject(FaultSpec fault) {
+    private void inject(FaultSpec fault) {
         InjectFaults.skipUnlessPossible(theLab(), fault);
-        theOperator().attemptsTo(InjectFaults.with(fault));
+        if (isOptional) {
+            injectIfPossible(fault);
+        } else {
+            theOperator().attemptsTo(InjectFaults.with(fault));
+        }
+    }
+
+    /** A process that has exited meanwhile is left to the next step. */
+    private static void injectIfPossible(FaultSpec fault) {
+        var processes = RunProcesses.as(theOperator());
+        processes.prepareFault(fault);
+        try {
+            Waits.run(() -> theLab().inject(fault));
+        } catch (OutageNotMetException e) {
+            if (processes.all().stream().allMatch(BackgroundProcess::isRunning)) {
+                var reason = "the outage could not happen, since " + e.reason();
+                ScenarioLabHolder.current().setAssessment(Assessment.notTested(reason, ""));
+                throw Skip.because(reason);
+            }
+        }
+        processes.requireNoBypass();
     }
 }

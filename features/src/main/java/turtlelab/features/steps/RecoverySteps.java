@@ -113,7 +113,10 @@ public final class RecoverySteps {
             return;
         }
         theLab().updateTimeline();
-        if (theTimeline().faults().isEmpty()) {
+        // A step about an obligation has judged the only outage, and has waited as long as the scenario allows.
+        if (theTimeline().faults().isEmpty()
+                || (ScenarioLabHolder.current().assessment().isPresent()
+                        && theTimeline().faults().size() == 1)) {
             return;
         }
         theLab().clients().updateTimeline();

@@ -142,11 +142,12 @@ public final class ScenarioHooks {
     public void recordStep(Scenario scenario) {
         var step = StepTracker.findStep(theWarnings().stepNumber()).map(PickleStepTestStep::getStep);
         int line = step.isPresent() ? step.get().getLine() : scenario.getLine();
-        theWarnings()
-                .beginStep(
-                        new FeatureLocations(RunSettings.current().session().folder()).of(scenario.getUri(), line),
-                        theTimeline().now());
+        theWarnings().beginStep(locate(scenario, line), theTimeline().now());
         step.ifPresent(it -> theTimeline().add(TimelineEvent.Kind.STEP, "", it.getKeyword() + it.getText()));
+    }
+
+    private static String locate(Scenario scenario, int line) {
+        return new FeatureLocations(RunSettings.current().session().folder()).of(scenario.getUri(), line);
     }
 
     @AfterStep
@@ -187,7 +188,10 @@ public final class ScenarioHooks {
         var _ = Thread.interrupted(); // Ctrl-C must not stop the cleanup
         ScenarioLabHolder.current().labIfAny().ifPresent(ScenarioLab::stopObserving);
         endedAt = theTimeline().now();
-        verdicts = ScenarioLabHolder.current().verdicts();
+        // The general verdict on an outage may be about other keys than the obligation that a step has judged.
+        verdicts = ScenarioLabHolder.current().assessment().isPresent()
+                ? List.of()
+                : ScenarioLabHolder.current().verdicts();
         theTimeline().add("the scenario has ended");
         var processes = RunProcesses.as(theOperator());
         try {
@@ -212,8 +216,12 @@ public final class ScenarioHooks {
         }
         var _ = Thread.interrupted(); // Ctrl-C must not stop the cleanup
         try {
+            var assessment = ScenarioLabHolder.current().assessment();
+            assessment.ifPresent(it -> RunSettings.current().review().add(locate(scenario, scenario.getLine()), it));
             if (scenario.isFailed() && !CANCELLED.get()) {
                 attachEvidence(scenario);
+            } else if (assessment.isPresent()) {
+                keepTimeline(scenario);
             } else if (scenario.getStatus() == Status.PASSED) {
                 reportOutages(scenario);
                 keepTimeline(scenario);

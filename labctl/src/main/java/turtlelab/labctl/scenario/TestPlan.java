@@ -1,6 +1,7 @@
 package turtlelab.labctl.scenario;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import turtlelab.labctl.lab.LabSpec;
@@ -12,6 +13,7 @@ import turtlelab.labctl.lab.RelayMode;
  *
  * @param spec the running lab's configuration, or the template of temporary labs
  * @param runningLab empty to use temporary labs
+ * @param program the program for which the runner writes the feature; empty to run the selected features
  */
 public record TestPlan(
         Selection selection,
@@ -21,7 +23,29 @@ public record TestPlan(
         int timeoutFactor,
         Strictness strictness,
         Seeds seeds,
-        Output output) {
+        Output output,
+        Optional<Program> program) {
+
+    /** This plan for one feature file in place of the selected ones. */
+    public TestPlan withFeature(Path file, boolean isFiltered) {
+        var only = new Selection(
+                List.of(file.toUri().toString()),
+                isFiltered ? selection.tags() : "",
+                isFiltered ? selection.name() : "",
+                selection.jars(),
+                selection.glue());
+        return new TestPlan(only, spec, runningLab, relay, timeoutFactor, strictness, seeds, output, program);
+    }
+
+    /**
+     * A program that is tested from its start command alone.
+     *
+     * @param isRestarted whether it exits in order to be restarted
+     * @param limit the time for each recovery
+     * @param settlingTime how long it must begin no new use of etcd to count as learned
+     */
+    public record Program(
+            String command, boolean usesAuthentication, boolean isRestarted, Duration limit, Duration settlingTime) {}
     /**
      * What fails a run, apart from a failed step.
      *

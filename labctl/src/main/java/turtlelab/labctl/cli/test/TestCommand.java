@@ -38,10 +38,12 @@ import turtlelab.labctl.scenario.TestPlan;
         header = "Run Gherkin features against a cluster.",
         description = "Without an argument it runs the shipped health, member-add and failure features."
                 + " Scenarios get a temporary lab like that of lab.yaml. A feature file can run commands,"
-                + " so read it first. Exits with 7 if a scenario failed, and with 8 if all were skipped.",
+                + " so read it first. Exits with 7 if a scenario failed, and with 8 if all were skipped"
+                + " or a --program could not be tested.",
         footer = {
             "%nExamples:",
             "  labctl test",
+            "  labctl test --program './app --etcd $ETCDCTL_ENDPOINTS'",
             "  labctl test --init",
             "  labctl test --steps",
             "  labctl test billing.feature --engine etcd --tls",
@@ -54,6 +56,9 @@ public final class TestCommand implements Callable<Integer> {
 
     @Mixin
     private final SelectionOptions selection = new SelectionOptions();
+
+    @Mixin
+    private final ProgramOptions programOptions = new ProgramOptions();
 
     @Mixin
     private final LabOptions options = new LabOptions();
@@ -93,7 +98,9 @@ public final class TestCommand implements Callable<Integer> {
     @Option(names = "--steps", description = "List the steps, and run nothing.")
     private boolean steps;
 
-    @Option(names = "--dry-run", description = "Check the features, and start no lab.")
+    @Option(
+            names = "--dry-run",
+            description = "Check the features, and start no lab. With --program, only learn and write the feature.")
     private boolean dryRun;
 
     @Option(
@@ -160,6 +167,7 @@ public final class TestCommand implements Callable<Integer> {
     private TestPlan plan() {
         var folder = options.session().folder();
         var selected = selection.resolve(folder);
+        var program = programOptions.resolve(selected);
         if (timeoutFactor < 1 || timeoutFactor > MAX_TIMEOUT_FACTOR) {
             throw OptionValues.invalid("--timeout-factor %d: use 1 to %d".formatted(timeoutFactor, MAX_TIMEOUT_FACTOR));
         }
@@ -172,7 +180,15 @@ public final class TestCommand implements Callable<Integer> {
         if (!running) {
             var template = temporary.template(options, Optional.empty());
             return new TestPlan(
-                    selected, template, Optional.empty(), temporary.relay(), timeoutFactor, strictness, seeds, output);
+                    selected,
+                    template,
+                    Optional.empty(),
+                    temporary.relay(),
+                    timeoutFactor,
+                    strictness,
+                    seeds,
+                    output,
+                    program);
         }
         if (temporary.isGiven()) {
             throw OptionValues.invalid(
@@ -181,7 +197,15 @@ public final class TestCommand implements Callable<Integer> {
         var lab = options.existing();
         lab.faultDaemon().requireFullSpeed("scenarios would time out");
         return new TestPlan(
-                selected, lab.spec(), Optional.of(lab), temporary.relay(), timeoutFactor, strictness, seeds, output);
+                selected,
+                lab.spec(),
+                Optional.of(lab),
+                temporary.relay(),
+                timeoutFactor,
+                strictness,
+                seeds,
+                output,
+                program);
     }
 
     /** Repeats this command in the labctl that has a {@link FeatureRunner}. */
