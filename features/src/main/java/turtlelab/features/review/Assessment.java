@@ -17,6 +17,9 @@ import turtlelab.labctl.timeline.TimelineText;
 public record Assessment(Verdict verdict, String observed, List<String> evidence, String advice) {
     private static final int MAX_QUOTED_LINES = 3;
 
+    private static final String WRITE_ADVICE =
+            "To decide it, compare the stored result with the program's work: " + ReviewPlanner.COMPARISON;
+
     /** The answer to whether the obligation was kept. */
     public enum Verdict {
         KEPT("kept"),
@@ -73,13 +76,7 @@ public record Assessment(Verdict verdict, String observed, List<String> evidence
                         "The usual cure: "
                                 + findCure(obligation, verdict.outage().target().kind()));
             case EXITED -> exited(verdict.process(), observed);
-            case NOT_TESTED, UNKNOWN ->
-                notTested(
-                        observed,
-                        obligation == Obligation.WRITE_ONCE
-                                ? "To decide it, compare the stored result with the program's work: "
-                                        + ReviewPlanner.COMPARISON
-                                : "");
+            case NOT_TESTED, UNKNOWN -> notTested(observed, obligation == Obligation.WRITE_ONCE ? WRITE_ADVICE : "");
         };
     }
 

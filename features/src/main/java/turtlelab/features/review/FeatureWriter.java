@@ -29,8 +29,7 @@ public record FeatureWriter(TestPlan.Program program) {
         // A scenario must not take a pause in the program's start-up for its end.
         var quiet = Collections.min(List.of(usage.longestPause().plus(MIN_QUIET), program.settlingTime()));
         var lines = new ArrayList<String>();
-        lines.add(
-                "# `labctl test --program` wrote this feature, and its next run replaces it. Copy it to keep or edit it.");
+        lines.add("# `labctl test --program` wrote this feature, and its next run replaces it. Copy it to keep it.");
         lines.add("# Run it with `labctl test FILE`, in the folder in which the program starts. Without faults:");
         UsageText.describe(usage.uses()).forEach(it -> lines.add("#   " + it));
         lines.addAll(

@@ -108,7 +108,8 @@ public final class ReviewPlanner {
                         .toList(),
                 "It applies no write to %s twice when a response is lost",
                 "it did not go on writing there, so no outage could wait for such a write",
-                "To decide it, make it write, and use `When a write of the process app to \"PREFIX\" loses its response`.");
+                "To decide it, make it write, and use"
+                        + " `When a write of the process app to \"PREFIX\" loses its response`.");
         add(
                 lines,
                 select(true, EtcdUse.Kind.V2),

@@ -75,12 +75,8 @@ record ProgramReviewer(TestPlan plan, TestPlan.Program program, CliSession sessi
                         uses,
                         "feature",
                         feature.toString());
-                session.streams()
-                        .out()
-                        .println(
-                                plan.output().json()
-                                        ? Json.write(json)
-                                        : run.describeCheck() + "\nFeature: " + feature);
+                var text = run.describeCheck() + "\nFeature: " + feature;
+                session.streams().out().println(plan.output().json() ? Json.write(json) : text);
                 return ExitCodes.OK;
             }
             return run.runSeeds((outcome, warnings) -> outcome.summarize(

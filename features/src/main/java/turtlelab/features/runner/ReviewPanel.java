@@ -47,8 +47,8 @@ record ReviewPanel(Review review) {
         if (!assessment.evidence().isEmpty()) {
             html.append(FailurePanel.preformat(String.join("\n", assessment.evidence())));
         }
-        return html
-                + (assessment.advice().isEmpty() ? "" : "<div>" + FailurePanel.escape(assessment.advice()) + "</div>");
+        return html + "<div>" + FailurePanel.escape(assessment.advice()).replaceAll("`([^`]*)`", "<code>$1</code>")
+                + "</div>";
     }
 
     private static String link(Path file, String text) {

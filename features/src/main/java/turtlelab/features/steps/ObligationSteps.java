@@ -41,8 +41,8 @@ public final class ObligationSteps {
 
     @StepDoc(
             order = 2,
-            value =
-                    "After its leases have expired, each key that it kept alive there is back, or has a successor in its folder.")
+            value = "After its leases have expired, each key that it kept alive there is back,"
+                    + " or has a successor in its folder.")
     @Then("within {limit} the process {process} has its leased keys under {string} again")
     public void hasLeasedKeys(Duration limit, String name, String prefix) {
         claim(Obligation.RESTORE_LEASED_KEYS, limit, name, prefix);
@@ -56,8 +56,8 @@ public final class ObligationSteps {
 
     @StepDoc(
             order = 4,
-            value =
-                    "During an isolation or silence, its repeated reads are served again, and have stopped returning old values.")
+            value = "During an isolation or silence, its repeated reads are served again,"
+                    + " and have stopped returning old values.")
     @Then("within {limit} the process {process} reads current values under {string}")
     public void readsCurrentValues(Duration limit, String name, String prefix) {
         claim(Obligation.READ_CURRENT_VALUES, limit, name, prefix);

@@ -35,9 +35,9 @@ public final class UsageSteps {
 
     @StepDoc(
             order = 1,
-            value =
-                    "It has begun no new kind of use for this long. It gets 60 seconds to begin its work,"
-                            + " and must have sent a request by then. If it does not settle in two more minutes, that is a warning.")
+            value = "It has begun no new kind of use for this long. It gets 60 seconds to begin its work,"
+                    + " and must have sent a request by then."
+                    + " If it does not settle in two more minutes, that is a warning.")
     @Then("the process {process} has settled for {duration}")
     public void hasSettled(String name, Duration quiet) {
         var process = requireReadable(name);

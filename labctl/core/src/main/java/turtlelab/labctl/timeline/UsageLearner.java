@@ -136,7 +136,7 @@ public final class UsageLearner {
         return longest;
     }
 
-    /** Its uses. A request is ongoing if it has been repeated for longer than this period, and was sent within the last one. */
+    /** Its uses. A request is ongoing if it has recurred for longer than this period, and within the last one. */
     public List<EtcdUse> findUses(Duration recent) {
         var uses = new ArrayList<EtcdUse>();
         groups.forEach((group, calls) -> {
@@ -165,14 +165,16 @@ public final class UsageLearner {
         boolean isRepeated = calls.getLast().isAfter(calls.getFirst().at().plus(recent))
                 && calls.getLast().isAfter(now.minus(recent));
         return switch (group.kind()) {
-            case WATCH, DELETION_WATCH ->
-                isRepeated
-                        || traffic.watchedRanges().stream()
-                                .anyMatch(it -> calls.contains(it.first())
-                                        && !it.nodesAt(now).isEmpty());
+            case WATCH, DELETION_WATCH -> isRepeated || hasOpenWatch(calls);
             case LOGIN, V2 -> true;
             case LEASED_KEY, WRITE, READ, SERIALIZABLE_READ -> isRepeated;
         };
+    }
+
+    private boolean hasOpenWatch(List<ClientCall> creations) {
+        return traffic.watchedRanges().stream()
+                .anyMatch(
+                        it -> creations.contains(it.first()) && !it.nodesAt(now).isEmpty());
     }
 
     /** The keys that were on a lease of the process at this time. */

@@ -26,7 +26,8 @@ import turtlelab.labctl.fault.traffic.WriteDigest;
 /**
  * A builder of timelines from events such as {@code 11 put config/a}, separated by semicolons. Each begins with its
  * second. The process is app, a range is a prefix if it ends with a slash, and revisions count from 2. Options follow:
- * {@code @turtle2}, {@code r3-5}, {@code lease7}, {@code =value}, {@code if3} for the comparison of a transaction, and flags in capitals.
+ * {@code @turtle2}, {@code r3-5}, {@code lease7}, {@code =value}, {@code if3} for the comparison of a transaction,
+ * and flags in capitals.
  */
 final class TimelineScript {
     private static final Map<String, Kind> CALLS = Map.ofEntries(
