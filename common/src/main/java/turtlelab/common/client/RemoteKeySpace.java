@@ -5,15 +5,19 @@ import static turtlelab.common.client.GatewayJson.encode;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** The keys and leases of a {@link GatewayCluster}. */
 public record RemoteKeySpace(GatewayCluster cluster) {
 
     private static final int CREATE_ATTEMPTS = 3;
+    private static final int PAGE_KEYS = 100;
 
     /**
      * A key with its value.
@@ -59,6 +63,33 @@ public record RemoteKeySpace(GatewayCluster cluster) {
                 response.path("kvs").valueStream().map(Item::of).toList(),
                 response.path("count").asLong(),
                 revision(response));
+    }
+
+    /**
+     * Passes on the keys that a member had at a revision, ascending, for as long as the receiver returns true. It reads
+     * them in pages, and needs no quorum.
+     *
+     * @return whether the receiver got all keys
+     */
+    public boolean scan(long revision, Predicate<Item> receiver) throws IOException, GatewayException {
+        var request = new HashMap<String, Object>(RangeQuery.ofPrefix("")
+                .at(revision)
+                .withLimit(PAGE_KEYS)
+                .serializable()
+                .json());
+        while (true) {
+            var response = cluster.call("/v3/kv/range", request);
+            var page = response.path("kvs");
+            if (!page.valueStream().map(Item::of).allMatch(receiver)) {
+                return false;
+            }
+            if (page.isEmpty() || !response.path("more").asBoolean()) {
+                return true;
+            }
+            var last = Base64.getDecoder()
+                    .decode(page.path(page.size() - 1).path("key").asText());
+            request.put("key", Base64.getEncoder().encodeToString(Arrays.copyOf(last, last.length + 1)));
+        }
     }
 
     /** All keys with this prefix, ascending; linearizable. */

@@ -18,11 +18,16 @@ public record CertifiedKey(List<X509Certificate> chain, PrivateKey key) {
     /** Reads both files; throws {@link TlsFileException} if they are invalid or do not match. */
     public static CertifiedKey read(Path certificate, Path key) {
         var pair = new CertifiedKey(Pem.certificates(certificate), Pem.privateKey(key));
-        if (!pair.verifies(pair.testSignature(key))) {
+        if (!pair.isMatching(key)) {
             throw new TlsFileException(
                     "tls: private key does not match public key: %s is not the key of %s".formatted(key, certificate));
         }
         return pair;
+    }
+
+    /** Whether the key is that of the certificate; throws {@link TlsFileException} for an unsupported key. */
+    public boolean isMatching(Path keyFile) {
+        return verifies(testSignature(keyFile));
     }
 
     public X509Certificate certificate() {

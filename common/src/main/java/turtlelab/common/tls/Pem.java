@@ -89,7 +89,11 @@ public final class Pem {
 
     /** Reads a PKCS 8, PKCS 1 or SEC 1 key, regardless of its PEM label. */
     public static PrivateKey privateKey(Path file) {
-        var text = text(file);
+        return privateKey(file, text(file));
+    }
+
+    /** Parses the key of a file that was already read. */
+    public static PrivateKey privateKey(Path file, String text) {
         if (text.contains("BEGIN ENCRYPTED") || text.contains("4,ENCRYPTED")) {
             throw new TlsFileException(
                     "tls: the key in " + file + " is encrypted: `openssl pkey` writes it without its password");

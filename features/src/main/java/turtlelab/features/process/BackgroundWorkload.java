@@ -46,13 +46,28 @@ public final class BackgroundWorkload implements AutoCloseable {
         return check.await(Duration.ZERO).isEmpty();
     }
 
-    /** Stops it, and returns what is wrong with the history; empty if it is linearizable. */
-    public List<String> linearizabilityProblems() {
+    /** Stops it, and returns how its longest outage exceeds this limit; empty if it does not. */
+    public List<String> findOutageProblems(Duration limit) {
+        var outage = finish().path("longestOutage");
+        double seconds = outage.path("seconds").asDouble();
+        var steps = Json.texts(outage.path("steps"));
+        var text = "no write was acknowledged for %.1f s".formatted(seconds)
+                + (steps.isEmpty() ? "" : ", at " + String.join(", ", steps));
+        return seconds * 1000 > limit.toMillis() ? List.of(text) : List.of();
+    }
+
+    private JsonNode finish() {
         stop();
         var report = Json.read(check.output().replaceFirst("(?ms).*?(?=^\\{)", ""));
         if (!report.has("promises")) {
             throw new AssertionError("the checker gave no verdict: " + check.output());
         }
+        return report;
+    }
+
+    /** Stops it, and returns what is wrong with the history; empty if it is linearizable. */
+    public List<String> linearizabilityProblems() {
+        var report = finish();
         return LINEARIZABILITY.stream()
                 .map(report.path("promises")::path)
                 .filter(it -> !it.path("standing").asText().equals("kept"))

@@ -12,6 +12,8 @@ import io.cucumber.java.en.Given;
 import io.cucumber.java.en.Then;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import net.serenitybdd.screenplay.Question;
@@ -50,11 +52,24 @@ public final class CheckerSteps {
                     + " Heal the lab first: a history that cannot be checked fails the step.")
     @Then("the history is linearizable")
     public void isLinearizable() {
-        var problems = workload.orElseThrow(() -> new IllegalStateException(
-                        "there is no history: begin with `Given a background workload is running`"))
-                .linearizabilityProblems();
-        Expect.that(
-                theOperator(), Question.about("the problems of the history").answeredBy(_ -> problems), is(empty()));
+        expectNone("the problems of the history", requireWorkload().linearizabilityProblems());
+    }
+
+    @StepDoc(
+            order = 3,
+            value = "Stops the workload, and checks the longest time in which none of its writes succeeded.")
+    @Then("the longest outage of the workload is at most {int} second(s)")
+    public void hasNoLongerOutage(int seconds) {
+        expectNone("the outages above the limit", requireWorkload().findOutageProblems(Duration.ofSeconds(seconds)));
+    }
+
+    private BackgroundWorkload requireWorkload() {
+        return workload.orElseThrow(() ->
+                new IllegalStateException("there is no history: begin with `Given a background workload is running`"));
+    }
+
+    private static void expectNone(String subject, List<String> problems) {
+        Expect.that(theOperator(), Question.about(subject).answeredBy(_ -> problems), is(empty()));
     }
 
     /** Only a failed scenario keeps its history. */

@@ -391,3 +391,9 @@ Rule: Elections need three
     * the lab is healed
     * the fault "delay all 1ms" is injected
     * within 100 ms the others agree on a new leader
+
+  Scenario: An outage of the workload
+    * a background workload is running
+    * I run "labctl stop turtle1 turtle2; etcdctl --command-timeout 3s put a b; labctl up"
+    * the longest outage of the workload is at most 300 seconds
+    * the longest outage of the workload is at most 1 second

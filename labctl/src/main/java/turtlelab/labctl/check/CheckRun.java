@@ -15,13 +15,17 @@ import turtlelab.labctl.fault.schedule.ScriptRunner;
 import turtlelab.labctl.lab.LiveLab;
 
 /**
- * The main loop of a recording: it runs the fault script, records the faults and reports progress.
+ * The main loop of a recording: it runs the fault script or the user's command, records what happens to the lab, and
+ * reports progress.
  */
 public final class CheckRun {
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
     private static final Duration REPORT_INTERVAL = Duration.ofSeconds(10);
     private static final Duration ANOMALY_TIMEOUT = Duration.ofSeconds(30);
+
+    /** The load before the user's command, so that its first step meets working clients. */
+    private static final Duration WARM_UP = Duration.ofSeconds(2);
 
     private final HistoryRecorder recorder;
     private final Clock time;
@@ -40,18 +44,21 @@ public final class CheckRun {
     /** Keeps a begun recording going, and completes it. An interrupt ends the load early. */
     public void run(CheckTarget target, FaultScript script, Options options) throws InterruptedException {
         var lab = target.lab();
+        options.outageLimit().ifPresent(recorder.steps()::recordOutageLimit);
         if (lab.isPresent()) {
-            var listener = new LabEventRecorder(lab.get(), target.urls().keySet(), recorder, output);
-            try (var poller = new LabPoller(lab::get, listener)) {
+            var names = target.urls().keySet();
+            var steps = new StepFollower(lab.get(), recorder.steps(), output);
+            try (var poller = new LabPoller(lab::get, new LabEventRecorder(lab.get(), names, recorder, steps, output));
+                    var _ = new MembershipFollower(lab.get(), names, recorder.steps(), steps)) {
                 poller.pollProcesses(_ -> true);
                 try {
-                    loadAndCatchUp(() -> runScript(lab.get(), script, options), options);
+                    loadAndCatchUp(() -> load(lab, script, options), options);
                 } finally {
                     poller.pollProcesses(_ -> true);
                 }
             }
         } else {
-            loadAndCatchUp(() -> continueFor(options.length().orElseThrow()), options);
+            loadAndCatchUp(() -> load(lab, script, options), options);
         }
         var _ = Thread.interrupted(); // a late Ctrl-C must not cost the verdict
         recorder.end();
@@ -83,6 +90,31 @@ public final class CheckRun {
         var _ = Thread.interrupted(); // healing may have left it set
     }
 
+    private void load(Optional<LiveLab> lab, FaultScript script, Options options) throws InterruptedException {
+        if (options.command().isPresent()) {
+            runCommand(options.command().get(), lab, options.recovery());
+        } else if (lab.isPresent()) {
+            runScript(lab.get(), script, options);
+        } else {
+            continueFor(options.length().orElseThrow());
+        }
+    }
+
+    /** Continues after the command for long enough to see whether writes resume. */
+    private void runCommand(UserCommand command, Optional<LiveLab> lab, Duration recovery) throws InterruptedException {
+        recorder.startUniqueKeys(command.limit());
+        continueFor(WARM_UP);
+        output.accept("Running " + command.text());
+        recorder.steps().recordCommand(command.text());
+        var failure = "was interrupted";
+        try {
+            failure = command.run(lab, time, this::poll);
+        } finally {
+            recorder.steps().recordCommandEnd(failure);
+        }
+        continueFor(recovery.plusSeconds(1));
+    }
+
     /** Runs a script, and continues after healing for long enough to see whether writes resume. */
     private void runScript(LiveLab lab, FaultScript script, Options options) throws InterruptedException {
         var end = Deadline.in(options.length().orElse(ScriptRunner.UNLIMITED), time);
@@ -107,9 +139,15 @@ public final class CheckRun {
      * @param length empty to run it to its end
      * @param force whether its faults may cause quorum loss
      * @param isAnomalyPending whether a requested anomaly has yet to be injected
+     * @param command runs in place of a script
      */
     public record Options(
-            Optional<Duration> length, Duration recovery, boolean force, BooleanSupplier isAnomalyPending) {}
+            Optional<Duration> length,
+            Duration recovery,
+            boolean force,
+            BooleanSupplier isAnomalyPending,
+            Optional<UserCommand> command,
+            Optional<Duration> outageLimit) {}
 
     /** A short run on a slow machine may have had no request that the anomaly applies to. */
     private void awaitAnomaly(BooleanSupplier isPending) throws InterruptedException {

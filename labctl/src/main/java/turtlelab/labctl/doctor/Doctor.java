@@ -34,6 +34,7 @@ public record Doctor(LiveLab lab, Map<String, String> environment) {
         for (int i = 0; i < findings.size(); i++) {
             var finding = findings.get(i);
             lines.add("%-8s %s".formatted(finding.level(), finding.what()));
+            finding.details().forEach(it -> lines.add("           " + it));
             boolean sharesFix =
                     i + 1 < findings.size() && findings.get(i + 1).fix().equals(finding.fix());
             if (!sharesFix && !finding.fix().isEmpty()) {

@@ -61,7 +61,8 @@ record NodeChecks(LiveLab lab) {
                         it.describe(),
                         fix,
                         it.cause().id(),
-                        it.node().map(NodeSpec::name).orElse("")));
+                        it.node().map(NodeSpec::name).orElse(""),
+                        it.details()));
             }
             return findings;
         } catch (InterruptedException _) {

@@ -1,6 +1,7 @@
 package turtlelab.node.base;
 
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.util.List;
@@ -12,7 +13,13 @@ public final class DiskErrors {
     private static final String RESTART_HINT = ", then start this node again: nothing that was acknowledged is lost";
     private static final int MAX_CAUSE_DEPTH = 20;
 
+    private static final String DENIED = "Permission denied";
+    private static final String OWNER_HINT =
+            "give it to the user that runs this node (`chown -R`), make it readable and writable" + RESTART_HINT;
+
     private static final List<KnownError> KNOWN = List.of(
+            new KnownError(DENIED, "a file is not accessible", OWNER_HINT),
+            new KnownError("Operation not permitted", "a file is not accessible", OWNER_HINT),
             new KnownError("No space left on device", "the disk is full", "free some space" + RESTART_HINT),
             new KnownError(
                     "Disk quota exceeded",
@@ -37,6 +44,9 @@ public final class DiskErrors {
     /** An operating system error text, our explanation of it, and the fix. */
     private record KnownError(String reason, String meaning, String advice) {
         boolean matches(Throwable failure) {
+            if (failure instanceof AccessDeniedException) { // its message is only the path
+                return reason.equals(DENIED);
+            }
             return failure instanceof IOException
                     && String.valueOf(failure.getMessage()).endsWith(reason);
         }

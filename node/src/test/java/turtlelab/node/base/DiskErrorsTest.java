@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.ClosedChannelException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -34,6 +35,15 @@ class DiskErrorsTest {
                         .contains("again"));
         assertThat(DiskErrors.describe(new FileSystemException("/f", null, reason), FOLDER))
                 .hasValueSatisfying(told -> assertThat(told).contains("/f: " + reason));
+    }
+
+    @Test
+    void aFileOfAnotherUserIsReportedWithTheReason() {
+        assertThat(DiskErrors.describe(new AccessDeniedException("/f"), FOLDER).orElseThrow())
+                .contains("/f: Permission denied", "chown");
+        assertThat(DiskErrors.describe(new FileSystemException("/f", null, "Operation not permitted"), FOLDER)
+                        .orElseThrow())
+                .contains("/f: Operation not permitted", "chown");
     }
 
     @Test

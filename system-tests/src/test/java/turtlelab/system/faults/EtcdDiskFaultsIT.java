@@ -85,7 +85,7 @@ class EtcdDiskFaultsIT {
         lab.script("for key in a b c; do labctl ctl --command-timeout 1m put $key slow; done");
 
         assertThat(log("turtle1")).containsAnyOf("slow fdatasync", "sync duration of");
-        assertThat(lab.run("doctor").output()).contains("its disk is slow", "over 512 ms");
+        assertThat(lab.run("doctor").output()).contains("its disk has been slow", "over 512 ms");
         long tracer = tracerOf("turtle1");
         new DetachedProcess(folder.resolve(".lab/warden.d"), folder.resolve("none")).kill();
         lab.succeed("fault heal --all");

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -23,7 +24,7 @@ record ClusterTruth(Map<Integer, Long> pids, Map<Integer, Answer> answers, Set<I
     record Member(String id, int node, boolean isLearner, boolean hasStarted) {}
 
     /** What a voter says. It serves if a linearizable read succeeds and there is no alarm. */
-    record Answer(String id, boolean serves, boolean advertisesItsUrl, Set<Member> members) {}
+    record Answer(String id, String leader, boolean serves, boolean advertisesItsUrl, Set<Member> members) {}
 
     static ClusterTruth of(OperatedLab lab) throws InterruptedException {
         var pids = new TreeMap<Integer, Long>();
@@ -65,7 +66,7 @@ record ClusterTruth(Map<Integer, Long> pids, Map<Integer, Answer> answers, Set<I
                     member.path("isLearner").asBoolean(),
                     member.has("name")));
         }
-        return new Answer(id, !status.has("errors"), advertisesItsUrl, members);
+        return new Answer(id, hex(status.path("leader")), !status.has("errors"), advertisesItsUrl, members);
     }
 
     private static String hex(JsonNode id) {
@@ -77,6 +78,17 @@ record ClusterTruth(Map<Integer, Long> pids, Map<Integer, Answer> answers, Set<I
         var lists = answers.values().stream().map(Answer::members).distinct().toList();
         long ids = answers.values().stream().map(Answer::id).distinct().count();
         return lists.size() == 1 && ids == answers.size() ? lists.getFirst() : Set.of();
+    }
+
+    /**
+     * The node that those that answer name as their leader. It has confirmed their reads, even if it answers no client.
+     */
+    Optional<Integer> findLeader() {
+        return members().stream()
+                .filter(member ->
+                        answers.values().stream().anyMatch(it -> it.leader().equals(member.id())))
+                .map(Member::node)
+                .findFirst();
     }
 
     long countVoters() {

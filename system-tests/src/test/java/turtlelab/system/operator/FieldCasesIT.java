@@ -235,6 +235,7 @@ class FieldCasesIT {
         var version = readVersion();
         lab.succeed("stop");
         FileDamage.FILL_WITH_ZEROS.apply(lab.files(1).data().resolve(lab.databaseName()), 0);
+        lab.shell("printf XXXXXXXX | dd of=$(ls .lab/turtle1/data/member/wal/*.wal) bs=1 seek=600 conv=notrunc");
         drill.noteDamage(1);
         drill.causes.noteApplied(List.of("data-damaged"));
         lab.labctl("start");

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import turtlelab.common.base.Json;
 import turtlelab.common.base.TestTimeouts;
 import turtlelab.common.fixture.BuiltPrograms;
@@ -33,12 +34,15 @@ final class KeyLedger {
     /** More than the operator ever writes. The rest of a file is preallocated. */
     private static final int MAX_USED_BYTES = 24 << 20;
 
+    private static final String CHANGED_VALUE = "valuX-of-k1.";
+
     private final OperatedLab lab;
 
     /** The revision at which each key was written. */
     private final Map<String, Long> revisions = new TreeMap<>();
 
     private final Set<Integer> damagedNodes = new HashSet<>();
+    private final Set<Integer> walOnlyNodes = new HashSet<>();
     private final Set<String> readable = new TreeSet<>();
     private final Set<String> ofMajority = new TreeSet<>();
     private List<Integer> voters = List.of();
@@ -87,6 +91,36 @@ final class KeyLedger {
         damagedNodes.add(node);
     }
 
+    /**
+     * Notes that these nodes have only their WALs. Those of etcd hold all keys, unless the data was restored or
+     * changed.
+     */
+    void noteLostDatabases(List<Integer> nodes) {
+        if (!lab.runsEtcd() || !isDataUntouched) {
+            nodes.forEach(this::noteDamage);
+        }
+        walOnlyNodes.addAll(nodes);
+    }
+
+    boolean isDataUntouched() {
+        return isDataUntouched && walOnlyNodes.isEmpty();
+    }
+
+    /** Changes the value of the first key in the database of a stopped node, and nothing else. */
+    void changeValue(int node) throws IOException {
+        var file = lab.files(node).data().resolve(lab.databaseName());
+        var content = Files.readString(file, ISO_8859_1);
+        Files.writeString(file, content.replace(valueOf("k1"), CHANGED_VALUE), ISO_8859_1);
+        lab.note("# k1 has become %s in the database of turtle%d".formatted(CHANGED_VALUE, node));
+    }
+
+    /** Whether this output shows the node with the changed value, as a user who knows the right one would see. */
+    static boolean showsWrongValue(String output, String node) {
+        return Pattern.compile("\"" + Pattern.quote(CHANGED_VALUE) + "\" \\(revision \\d+\\) on " + node)
+                .matcher(output)
+                .find();
+    }
+
     /** Finds out which keys the mishaps have left. Call it before any advice is followed. */
     void takeInventory() throws IOException {
         if (isDataUntouched) {
@@ -112,6 +146,11 @@ final class KeyLedger {
     void check(int node) throws IOException {
         var stored = eventually("the keys are read", () -> lab.etcdctl(node, "get k --prefix"), ShellOutput::succeeded)
                 .out();
+        if (readable.contains("k1")) {
+            assertThat(stored)
+                    .as("the values of turtle%d, where a member had the right one", node)
+                    .doesNotContain(CHANGED_VALUE);
+        }
         var destroyed = new TreeSet<>(readable);
         destroyed.removeIf(it -> stored.contains(valueOf(it)));
         if (!destroyed.isEmpty()) {

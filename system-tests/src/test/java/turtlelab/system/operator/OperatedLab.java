@@ -42,6 +42,7 @@ final class OperatedLab implements AutoCloseable {
     private final String engine;
     private final CommandLineLab lab;
     private final Firewall firewall;
+    private final AccessDenials denials = new AccessDenials(this::note);
     private final long startNanos = System.nanoTime();
     private final StringBuilder transcript = new StringBuilder();
     private final Map<String, String> variables = new HashMap<>(Map.of("ETCDCTL_API", "3"));
@@ -71,6 +72,9 @@ final class OperatedLab implements AutoCloseable {
 
     /** Runs labctl inside this JVM, since starting one for each command would triple the cost of a seed. */
     CommandLineLab.Result labctl(String line) {
+        if (!denials.prefix().isEmpty()) {
+            return runUnprivileged(line);
+        }
         var output = new ByteArrayOutputStream();
         var print = new PrintStream(output, true, UTF_8);
         var environment = new HashMap<>(System.getenv());
@@ -83,6 +87,14 @@ final class OperatedLab implements AutoCloseable {
                 .run(line.replace("snapshot save ", "snapshot save " + folder + "/")
                         .split(" ", -1));
         return record("labctl " + line, new CommandLineLab.Result(exitCode, output.toString(UTF_8)));
+    }
+
+    private CommandLineLab.Result runUnprivileged(String line) {
+        try {
+            return record("labctl " + line, lab.finish(lab.startScript(denials.prefix() + "labctl " + line, "output")));
+        } catch (IOException | InterruptedException e) {
+            throw new IllegalStateException(e);
+        }
     }
 
     /** Runs a line of the shell, which may fail. */
@@ -174,6 +186,10 @@ final class OperatedLab implements AutoCloseable {
 
     NodeFiles files(int node) {
         return new NodeFiles(folder, node);
+    }
+
+    AccessDenials denials() {
+        return denials;
     }
 
     Firewall firewall() {
@@ -281,6 +297,7 @@ final class OperatedLab implements AutoCloseable {
         try (firewall) {
             killAll();
         }
+        denials.allowAll();
         succeed("down");
     }
 }

@@ -45,7 +45,127 @@ record RandomOperator(OperatedLab lab, RepairDrill drill, RandomGenerator random
             case CLOSE_PORT -> closePort(node);
             case MOVE_DATA -> moveData(node);
             case EDIT_SETTING -> editSetting(node);
+            case WIPE_ALL -> wipeAll();
+            case LOSE_DATABASES -> loseDatabases(random.nextBoolean() ? lab.nodes() : allBut(node));
+            case RAISE_QUOTA_WHEN_FULL -> raiseQuotaWhenFull(contact);
+            case CLOSE_CLIENT_PORTS ->
+                closeClientPorts(
+                        random.nextInt(3) == 0
+                                ? lab.nodes()
+                                : List.of(truth.findLeader().orElse(node)));
+            case DENY_ACCESS -> denyAccess(oneOrAll(node));
+            case SWAP_TLS_FILES -> swapTlsFiles(oneOrAll(node));
+            case CHANGE_VALUE -> changeValue(node, truth);
         }
+    }
+
+    private List<Integer> oneOrAll(int node) {
+        return random.nextInt(3) == 0 ? lab.nodes() : List.of(node);
+    }
+
+    private List<Integer> allBut(int node) {
+        return lab.nodes().size() == 1
+                ? lab.nodes()
+                : lab.nodes().stream().filter(it -> it != node).toList();
+    }
+
+    /** A volume that was not mounted. The nodes are not started, since they would rightly found a healthy cluster. */
+    void wipeAll() {
+        lab.labctl("kill" + namesOf(lab.nodes()));
+        lab.note("# the data of all nodes is deleted");
+        for (int node : lab.nodes()) {
+            lab.files(node).deleteData();
+            drill.wipes.noteSpoiled(node);
+        }
+        drill.keys.noteDiversion();
+        drill.statements.noteAllDataGone();
+    }
+
+    /** A power cut that loses the databases, and leaves the WALs. */
+    void loseDatabases(List<Integer> nodes) throws IOException {
+        lab.labctl("stop" + namesOf(nodes));
+        for (int node : nodes) {
+            lab.note("# the database of turtle%d is deleted".formatted(node));
+            Files.deleteIfExists(lab.files(node).data().resolve(lab.databaseName()));
+            drill.wipes.noteSpoiled(node);
+        }
+        drill.keys.noteLostDatabases(nodes);
+        drill.noteHiddenFlaw();
+        lab.labctl(START + namesOf(nodes));
+    }
+
+    void raiseQuotaWhenFull(int contact) {
+        fillQuota(contact);
+        if (lab.labctl("restart --timeout 20 --set quota-backend-bytes=1G").exitCode() == 0) {
+            drill.statements.noteRaisedQuota();
+        }
+    }
+
+    void closeClientPorts(List<Integer> nodes) {
+        if (!Firewall.isAvailable()) {
+            lab.note("# This mishap is skipped, since " + Firewall.REQUIREMENT);
+            return;
+        }
+        for (int node : nodes) {
+            var url = URI.create(lab.clientUrl(node));
+            lab.note("# the port %s is closed".formatted(url.getAuthority()));
+            lab.firewall().closePort(url.getHost(), url.getPort(), false);
+        }
+        drill.noteHiddenFlaw();
+    }
+
+    /** What a restore under sudo, or a wrong chmod, leaves behind. */
+    void denyAccess(List<Integer> nodes) throws IOException {
+        var part = pick(List.of("member", lab.databaseName()));
+        boolean changesOwner = random.nextBoolean();
+        lab.labctl("stop" + namesOf(nodes));
+        for (int node : nodes) {
+            lab.denials().deny(lab.files(node).data().resolve(part), changesOwner);
+        }
+        drill.noteHiddenFlaw();
+        lab.labctl(START + namesOf(nodes));
+    }
+
+    /** The slips of a rotation by hand: a key of another certificate, another CA file, or two pairs exchanged. */
+    void swapTlsFiles(List<Integer> nodes) throws IOException, InterruptedException {
+        swapTlsFiles(
+                nodes,
+                pick(List.of(
+                        "cp $n-server.key $n-peer.key",
+                        "cp $n-peer.key $n-server.key",
+                        "cp ../../certs/client-root.pem ca.pem",
+                        "for x in pem key; do mv $n-peer.$x old;"
+                                + " mv $n-server.$x $n-peer.$x; mv old $n-server.$x; done")));
+    }
+
+    void swapTlsFiles(List<Integer> nodes, String slip) throws IOException, InterruptedException {
+        lab.labctl("kill" + namesOf(nodes));
+        for (int node : nodes) {
+            lab.shell("n=turtle%d; cd .lab/$n/tls; %s".formatted(node, slip));
+        }
+        drill.noteHiddenFlaw();
+        lab.labctl(START + namesOf(nodes));
+    }
+
+    /** A flipped bit that no checksum covers. It is left out where no other member would have the right value. */
+    private void changeValue(int node, ClusterTruth truth) throws IOException, InterruptedException {
+        if (!truth.isFlawless() || truth.answers().size() < 3 || !drill.keys.isDataUntouched()) {
+            lab.note("# This mishap is skipped, since it needs three intact members");
+            return;
+        }
+        changeValue(node);
+        if (random.nextBoolean()) {
+            int other = node % lab.nodes().size() + 1;
+            drill.causes.noteApplied(Mishap.WIPE_DATA.causes());
+            replaceData(other, "true");
+        }
+    }
+
+    void changeValue(int node) throws IOException {
+        lab.labctl("stop turtle" + node);
+        drill.keys.changeValue(node);
+        drill.noteDamage(node);
+        lab.labctl("start turtle" + node);
     }
 
     private void interruptAdd() throws IOException, InterruptedException {

@@ -44,7 +44,7 @@ class RandomOperatorIT {
     }
 
     static LongStream seeds() {
-        long first = Long.getLong("operator.first", 1);
+        long first = Long.getLong("operator.first", Mishap.FIRST_SEED_OF_ALL);
         return LongStream.range(first, first + Long.getLong("operator.seeds", 2));
     }
 
@@ -54,18 +54,19 @@ class RandomOperatorIT {
     void verdictsAreTrueAndTheAdviceRepairs(long seed) throws Exception {
         var random = new SplittableRandom(seed);
         int nodes = random.nextInt(4) == 0 ? 1 : 3;
-        var mishaps = Stream.generate(() -> Mishap.draw(random))
+        var mishaps = Stream.generate(() -> Mishap.draw(random, seed))
                 .limit(random.nextInt(1, MAX_MISHAPS + 1))
                 .toList();
-        boolean usesTls = random.nextInt(5) == 0 || mishaps.contains(Mishap.INVALIDATE_CERTIFICATE);
-        play(nodes + (usesTls ? " --tls" : ""), random.nextBoolean(), (drill, start) -> {
+        boolean usesTls = random.nextInt(5) == 0 || mishaps.stream().anyMatch(Mishap::needsTls);
+        var snapshots = mishaps.contains(Mishap.LOSE_DATABASES) ? " --set snapshot-count=5" : "";
+        play(nodes + (usesTls ? " --tls" : "") + snapshots, random.nextBoolean(), (drill, start) -> {
             drill.lab.note("# seed %d: %s".formatted(seed, mishaps));
             var truth = start;
             for (var mishap : mishaps) {
                 drill.keys.write(truth);
                 // Each mishap has its own generator, so that one that is skipped does not change the others.
                 new RandomOperator(drill.lab, drill, random.split()).cause(mishap, truth);
-                truth = ClusterTruth.of(drill.lab);
+                truth = drill.statements.auditStatus();
             }
             drill.keys.write(truth);
         });

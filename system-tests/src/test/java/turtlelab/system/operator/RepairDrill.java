@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static turtlelab.common.fixture.Eventually.eventually;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -18,12 +20,14 @@ import turtlelab.drivers.exec.ShellOutput;
 final class RepairDrill {
     private static final int MAX_ROUNDS = 8;
 
-    /** A command to type, or a port to open. */
-    private static final Pattern STEP = Pattern.compile("`\\S*labctl ([^`]+)`|open the port ([\\d.]+:\\d+)");
+    /** A command to type, a port to open, or a file to give back. */
+    private static final Pattern STEP =
+            Pattern.compile("`\\S*labctl ([^`]+)`|open the port ([\\d.]+:\\d+)|give \\S+ back to your user");
 
     final OperatedLab lab;
     final KeyLedger keys;
     final WipeAudit wipes;
+    final StatementAudit statements;
     final CauseAudit causes = new CauseAudit();
 
     private final List<String> typed = new ArrayList<>();
@@ -36,6 +40,7 @@ final class RepairDrill {
         this.lab = lab;
         keys = new KeyLedger(lab);
         wipes = new WipeAudit(lab);
+        statements = new StatementAudit(lab);
     }
 
     /** Creates the lab with these arguments of {@code labctl up}, writes the first keys, and returns its state. */
@@ -68,7 +73,7 @@ final class RepairDrill {
         keys.takeInventory();
         var rounds = new ArrayList<Round>();
         while (true) {
-            var verdicts = new VerdictAudit(lab, mayHideFlaw).run();
+            var verdicts = new VerdictAudit(lab, statements, mayHideFlaw).run();
             var ofStatus = findSteps(verdicts.status().output());
             boolean followsStatus = prefersStatus && !ofStatus.isEmpty();
             var steps = followsStatus ? ofStatus : findSteps(verdicts.doctor().output());
@@ -96,17 +101,30 @@ final class RepairDrill {
     }
 
     private static List<String> findSteps(String output) {
-        return output.lines()
-                .filter(it -> it.strip().startsWith("fix: "))
+        var fixes = output.lines().filter(it -> it.strip().startsWith("fix: ")).toList();
+        var steps = fixes.stream()
                 .flatMap(it -> STEP.matcher(it).results())
                 .map(it -> it.group(1) == null ? it.group() : it.group(1))
                 .toList();
+        return fixes.stream().anyMatch(it -> it.contains(": either ")) ? List.of(choose(steps, output)) : steps;
+    }
+
+    /** The user knows the right value of each key, and so prefers the member that is shown to have them. */
+    private static String choose(List<String> commands, String output) {
+        return commands.stream()
+                .min(Comparator.comparing(
+                                (String it) -> KeyLedger.showsWrongValue(output, it.substring(it.lastIndexOf(' ') + 1)))
+                        .thenComparingInt(it ->
+                                output.split("absent on " + it.substring(it.lastIndexOf(' ') + 1), -1).length))
+                .orElseThrow();
     }
 
     private void take(String step) throws IOException {
         if (step.startsWith("open the port ")) {
             lab.note("# " + step);
             lab.firewall().openPort(step.substring(step.lastIndexOf(' ') + 1));
+        } else if (step.startsWith("give ")) {
+            lab.denials().allow(Path.of(step.split(" ", -1)[1]));
         } else {
             typed.add(step);
             wipes.run(step);

@@ -3,6 +3,7 @@ package turtlelab.system.operator;
 import static org.assertj.core.api.Assertions.assertThat;
 import static turtlelab.common.fixture.Eventually.eventually;
 
+import java.io.IOException;
 import java.util.HashSet;
 import turtlelab.common.base.TestTimeouts;
 import turtlelab.features.fixture.CommandLineLab;
@@ -12,7 +13,7 @@ import turtlelab.features.fixture.CommandLineLab;
  *
  * @param mayHideFlaw whether a cluster in which all nodes serve may still have a problem
  */
-record VerdictAudit(OperatedLab lab, boolean mayHideFlaw) {
+record VerdictAudit(OperatedLab lab, StatementAudit statements, boolean mayHideFlaw) {
     private static final int MAX_ATTEMPTS = 5;
 
     /** What the commands have said about one state. */
@@ -22,7 +23,7 @@ record VerdictAudit(OperatedLab lab, boolean mayHideFlaw) {
      * Fails if a verdict is false, and returns what was printed. Verdicts count only if the truth was the same
      * before and after them, since an election or an exit may be under way.
      */
-    Verdicts run() throws InterruptedException {
+    Verdicts run() throws IOException, InterruptedException {
         var before = ClusterTruth.of(lab);
         for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
             var verdicts = new Verdicts(lab.labctl("status"), lab.labctl("doctor"), before);
@@ -34,6 +35,8 @@ record VerdictAudit(OperatedLab lab, boolean mayHideFlaw) {
                 checkStatus(verdicts.status(), after);
                 checkDoctor(verdicts.doctor(), after);
                 checkWhatIf(isKillSafe, after);
+                statements.check(verdicts.status().output(), after);
+                statements.checkExclusions(verdicts.doctor().output());
                 checkUp(after);
                 return verdicts;
             }
@@ -85,6 +88,7 @@ record VerdictAudit(OperatedLab lab, boolean mayHideFlaw) {
         if (isKillSafe) {
             var voting = new HashSet<>(truth.answers().keySet());
             voting.addAll(truth.corrupt()); // Wrong data does not stop a member from voting.
+            truth.findLeader().ifPresent(voting::add);
             voting.remove(1);
             long left = voting.size();
             assertThat(truth.members())

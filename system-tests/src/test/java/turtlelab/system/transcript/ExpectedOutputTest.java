@@ -68,8 +68,8 @@ class ExpectedOutputTest {
 
     @Test
     void aMeasuredNoteIsComparedOnlyIfThePageShowsOne() {
-        var note = "turtle2: its disk is slow: since its start, its WAL fsyncs took long\n";
-        var shown = "uno\n  turtle2: its disk is slow: …";
+        var note = "turtle2: its disk has been slow: since its start, its WAL fsyncs took long\n";
+        var shown = "uno\n  turtle2: its disk has been slow: …";
         assertThat(matches("uno\nnote     " + note + "dos\n", "uno\ndos")).isTrue();
         assertThat(matches("uno\n  " + note, "uno")).isTrue();
         assertThat(matches("uno\n  " + note, shown)).isTrue();

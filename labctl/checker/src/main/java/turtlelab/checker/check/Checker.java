@@ -41,6 +41,9 @@ public final class Checker {
     private final CrashChecker crashes = new CrashChecker();
     private final HashAgreementChecker hashes = new HashAgreementChecker();
     private final RecoveryTimeChecker recovery = new RecoveryTimeChecker(stalls);
+    private final StepIndex steps = new StepIndex();
+    private final ToleranceTracker tolerance = new ToleranceTracker();
+    private final ImpactBuilder impact = new ImpactBuilder(stalls, steps, tolerance);
     private HistoryLine.@Nullable Begin begin;
 
     private Checker() {}
@@ -65,13 +68,19 @@ public final class Checker {
         }
         leases.complete();
         clock.complete();
+        var timeline = timelineBuilder.build(Objects.requireNonNull(begin), steps);
+        var departed = tolerance.findDeparted(timeline.begin().members());
+        watches.excuse(departed);
+        hashes.excuse(departed);
+        var loss = writes.countLoss(steps);
         var allowed = new ArrayList<Counterexample>();
         var results = results(locks, allowed::add);
         var examples = Stream.concat(
                 allowed.stream(),
                 results.stream().flatMap(it -> Stream.concat(it.violations().stream(), it.first().stream())));
         return new CheckVerdict(
-                timelineBuilder.build(Objects.requireNonNull(begin)),
+                timeline,
+                impact.build(timeline.length(), loss),
                 timelineBuilder.faultsHadEffect(),
                 results,
                 allowed,
@@ -99,6 +108,7 @@ public final class Checker {
 
     private void acceptObservation(HistoryLine line, int number) {
         timelineBuilder.accept(line);
+        impact.accept(line);
         recovery.accept(line, number);
         periods.accept(line);
 
@@ -138,6 +148,7 @@ public final class Checker {
     private void checkOperation(HistoryLine.Operation operation, int number) {
         HistoryAssumptions.require(operation, number);
         timelineBuilder.accept(operation);
+        impact.accept(operation);
         recovery.accept(operation, number);
         availability.accept(operation, number);
         writes.accept(operation, number);

@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import turtlelab.checker.history.HistoryLine;
@@ -14,6 +15,7 @@ import turtlelab.checker.history.OpRequest;
 import turtlelab.checker.result.AnomalyKind;
 import turtlelab.checker.result.CheckResult;
 import turtlelab.checker.result.Guarantee;
+import turtlelab.checker.result.RunImpact;
 
 /**
  * A checker that every acknowledged write is in the revision model, and every other change has a
@@ -27,6 +29,7 @@ final class DurabilityChecker {
 
     private final ViolationCollector collector = new ViolationCollector(Guarantee.WRITES);
     private final Map<OpRequest.Write, Queue<Unacknowledged>> unacknowledged = new HashMap<>();
+    private final LostWriteCounter uniqueKeys = new LostWriteCounter();
     private final RevisionModel model;
     private long rewrittenAt;
     private int rewriteLine;
@@ -42,9 +45,10 @@ final class DurabilityChecker {
 
     void accept(HistoryLine.Operation operation, int line) {
         checkRewrite(operation, line);
+        uniqueKeys.accept(operation, line, collector);
         var reply = operation.reply();
         if (reply.wrote() && reply.revision() <= model.lastRevision()) {
-            claim(operation.request(), reply.revision(), line);
+            claim(operation, reply.revision(), line);
         } else if (!reply.succeeded()) {
             for (var write : operation.request().writes()) {
                 if (!write.deletes() || reply.outcome() == OpReply.Outcome.UNKNOWN) {
@@ -76,11 +80,20 @@ final class DurabilityChecker {
         }
     }
 
-    private void claim(OpRequest request, long revision, int line) {
+    private void claim(HistoryLine.Operation operation, long revision, int line) {
+        var request = operation.request();
         collector.countCase();
         var changes = model.changesAt(revision);
         var writes = changes.stream().map(DurabilityChecker::write).toList();
-        if (!writes.equals(request.writes())) {
+        boolean wasTaken = changes.stream().anyMatch(it -> it.writerLine != 0 && it.observedAt < operation.at());
+        if (!writes.equals(request.writes()) && wasTaken) { // as after a restore, which loses the earlier write
+            collector.violation(
+                    AnomalyKind.LOST_WRITE,
+                    "A write is lost: revision %d was %s, but was later given to %s."
+                            .formatted(revision, writes, request.writes()),
+                    line,
+                    changes.getFirst().line);
+        } else if (!writes.equals(request.writes())) {
             collector.violation(
                     AnomalyKind.LOST_WRITE,
                     "A write is lost: revision %d should be %s, but is %s."
@@ -143,7 +156,7 @@ final class DurabilityChecker {
                     "No request is left to explain that %s.".formatted(entry.change),
                     entry.line);
         } else if (checkNotFailed(writer, entry)) {
-            claim(writer.operation().request(), entry.revision(), writer.line());
+            claim(writer.operation(), entry.revision(), writer.line());
             found.add(new AppliedWrite(writer.operation(), writer.line(), entry.revision()));
         }
     }
@@ -166,6 +179,15 @@ final class DurabilityChecker {
 
     private static OpRequest.Write write(RevisionModel.Entry entry) {
         return new OpRequest.Write(entry.change.key(), entry.change.value());
+    }
+
+    /** The count of lost writes, if the run had unique keys. Call it before {@link #result}. */
+    Optional<RunImpact.Loss> countLoss(StepIndex steps) {
+        var loss = uniqueKeys.count(steps);
+        if (loss.filter(it -> it.unread() > 0).isPresent()) {
+            collector.inconclusive("the unique keys could not be read at the end");
+        }
+        return loss;
     }
 
     CheckResult result() {

@@ -1,6 +1,7 @@
 package turtlelab.checker.check;
 
 import java.util.HashSet;
+import java.util.List;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.Objects;
@@ -12,8 +13,8 @@ import java.util.concurrent.TimeUnit;
 import turtlelab.checker.history.HistoryLine;
 
 /**
- * The periods in which no fault was active and all nodes ran. Only these owe progress. An external
- * cluster has none, since its faults are unknown.
+ * The periods in which no fault, step or command of the user was under way, and all nodes ran as voters. Only these owe
+ * progress. An external cluster has none, since its faults are unknown.
  */
 final class FaultFreePeriods {
 
@@ -21,6 +22,7 @@ final class FaultFreePeriods {
     private static final long MIN_TOLERANCE = TimeUnit.SECONDS.toNanos(10);
 
     private final Set<Integer> faults = new HashSet<>();
+    private final Set<Integer> steps = new HashSet<>();
     private final Set<String> stopped = new HashSet<>();
 
     /** The end of each period, by its start. */
@@ -28,7 +30,10 @@ final class FaultFreePeriods {
 
     private final NavigableSet<Long> elections = new TreeSet<>();
     private final HostStalls stalls;
+    private List<String> members = List.of();
     private boolean external;
+    private boolean hasAllVoters = true;
+    private boolean isCommandRunning;
     private boolean open;
     private long tolerance = MIN_TOLERANCE;
 
@@ -40,16 +45,26 @@ final class FaultFreePeriods {
         switch (line) {
             case HistoryLine.Begin begin -> {
                 external = begin.external();
+                members = begin.members();
                 tolerance = Math.max(MIN_TOLERANCE, begin.recovery());
             }
             case HistoryLine.Injected fault -> faults.add(fault.fault());
             case HistoryLine.Healed fault -> faults.remove(fault.fault());
             case HistoryLine.ProcessState node when node.running() -> stopped.remove(node.member());
             case HistoryLine.ProcessState node -> stopped.add(node.member());
+            case HistoryLine.PauseState node when node.paused() -> stopped.add(node.member());
+            case HistoryLine.PauseState node -> stopped.remove(node.member());
+            case HistoryLine.Membership it ->
+                hasAllVoters = it.voters().containsAll(members) && it.absent().isEmpty();
+            case HistoryLine.StepBegun step -> steps.add(step.step());
+            case HistoryLine.StepEnded step -> steps.remove(step.step());
+            case HistoryLine.CommandBegun _ -> isCommandRunning = true;
+            case HistoryLine.CommandEnded _ -> isCommandRunning = false;
             case HistoryLine.Leader leader -> elections.add(leader.at());
             default -> {}
         }
-        boolean faultFree = !external && faults.isEmpty() && stopped.isEmpty();
+        boolean isOperated = isCommandRunning || !steps.isEmpty() || !hasAllVoters;
+        boolean faultFree = !external && faults.isEmpty() && stopped.isEmpty() && !isOperated;
         if (faultFree && !open) {
             periods.put(line.at(), Long.MAX_VALUE);
         } else if (open && !faultFree) {

@@ -21,6 +21,11 @@ final class HashAgreementChecker {
         missing.addAll(members);
     }
 
+    /** Expects no hash from members that have left the cluster. */
+    void excuse(Set<String> members) {
+        missing.removeAll(members);
+    }
+
     void accept(HistoryLine.Hash hash, int line) {
         missing.remove(hash.member());
         if (first == null) {

@@ -1,6 +1,7 @@
 package turtlelab.checker.check;
 
 import java.util.ArrayList;
+import java.util.List;
 import java.util.stream.Stream;
 import turtlelab.checker.history.HistoryLine;
 import turtlelab.checker.history.OpReply;
@@ -55,10 +56,20 @@ final class ReadConsistencyChecker {
                     .findFirst();
             collector.violation(
                     AnomalyKind.WRONG_READ,
-                    "At revision %d the store had %s, but a read returned %s.".formatted(revision, expected, seen),
+                    "At revision %d the store had %s, but a read returned %s."
+                            .formatted(revision, abbreviate(expected, seen), abbreviate(seen, expected)),
                     wrong.map(it -> lineOf(it.key(), revision)).orElse(0),
                     line);
         }
+    }
+
+    /** Of many keys, only their number and the first that the other list lacks. */
+    private static String abbreviate(List<OpReply.Pair> pairs, List<OpReply.Pair> others) {
+        if (pairs.size() <= OpReply.MAX_SHOWN) {
+            return pairs.toString();
+        }
+        var own = pairs.stream().filter(it -> !others.contains(it)).findFirst();
+        return pairs.size() + " keys" + own.map(it -> " with " + it).orElse("");
     }
 
     /** Checks whether the request had to write, given the state at this revision. */

@@ -23,6 +23,10 @@ final class RecoveryTimeChecker {
     private final NavigableMap<Long, HealedPeriod> periods = new TreeMap<>();
     private final HostStalls stalls;
     private long limit;
+
+    /** After a step of the user, healing may leave nodes down, so that it promises nothing. */
+    private boolean isOperated;
+
     private String abortReason = "";
 
     RecoveryTimeChecker(HostStalls stalls) {
@@ -52,19 +56,28 @@ final class RecoveryTimeChecker {
         switch (line) {
             case HistoryLine.Begin begin -> limit = begin.recovery();
             case HistoryLine.Injected injected -> {
-                if (activeFaults.isEmpty() && !periods.isEmpty()) {
-                    periods.lastEntry().getValue().end = injected.at();
-                }
+                endPeriod(injected.at());
                 activeFaults.add(injected.fault());
             }
             case HistoryLine.Healed healed -> {
-                if (activeFaults.remove(healed.fault()) && activeFaults.isEmpty()) {
+                if (activeFaults.remove(healed.fault()) && activeFaults.isEmpty() && !isOperated) {
                     periods.put(healed.at(), new HealedPeriod(number));
                 }
+            }
+            case HistoryLine.StepBegun _, HistoryLine.Observation _, HistoryLine.CommandBegun _ -> {
+                endPeriod(line.at());
+                isOperated = true;
             }
             case HistoryLine.End end -> abortReason = end.mishap();
             case HistoryLine.Operation operation -> addAttempt(operation, number);
             default -> {}
+        }
+    }
+
+    private void endPeriod(long at) {
+        if (!periods.isEmpty()) {
+            var last = periods.lastEntry().getValue();
+            last.end = Math.min(last.end, at);
         }
     }
 

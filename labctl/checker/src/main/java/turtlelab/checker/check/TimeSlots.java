@@ -8,12 +8,30 @@ import turtlelab.checker.result.RunTimeline.Interval;
 /** A set of moments in a run, to a tenth of a second. */
 final class TimeSlots {
 
-    private static final long SLOT_NANOS = 100_000_000;
+    static final long SLOT_NANOS = 100_000_000;
 
     private final BitSet slots = new BitSet();
 
     void mark(long at) {
         slots.set(slot(at));
+    }
+
+    void markAll(long from, long to) {
+        slots.set(slot(from), Math.max(slot(from), slot(to)) + 1);
+    }
+
+    boolean has(long at) {
+        return slots.get(slot(at));
+    }
+
+    boolean allIn(long from, long to) {
+        return slots.nextClearBit(slot(from)) > slot(to);
+    }
+
+    /** The start of the first marked moment after that of this time. */
+    long nextAfter(long at) {
+        int next = slots.nextSetBit(slot(at) + 1);
+        return next < 0 ? Long.MAX_VALUE : next * SLOT_NANOS;
     }
 
     boolean anyIn(long from, long to) {

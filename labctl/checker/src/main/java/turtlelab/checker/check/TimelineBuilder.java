@@ -23,14 +23,19 @@ final class TimelineBuilder {
     private final Service reads = new Service("reads", new TimeSlots(), new TimeSlots());
     private final Service writes = new Service("writes", new TimeSlots(), new TimeSlots());
     private final LatencySampler sampler = new LatencySampler();
+
+    /** After the load, a time without a served request shows only that few were sent. */
+    private long loadEnd = Long.MAX_VALUE;
+
     private long length;
     private long operations;
     private long unsuccessful;
 
     /** When requests of one kind were served, and when not. */
     private record Service(String name, TimeSlots served, TimeSlots failed) {
-        Optional<Interval> longestOutage(long length) {
+        Optional<Interval> longestOutage(long length, long loadEnd) {
             return served.gaps(name, length).stream()
+                    .filter(it -> it.from() < loadEnd - TimeSlots.SLOT_NANOS)
                     .filter(it -> failed.anyIn(it.from(), it.to() - 1))
                     .max(Comparator.comparingLong(it -> it.to() - it.from()));
         }
@@ -40,6 +45,7 @@ final class TimelineBuilder {
     void accept(HistoryLine line) {
         switch (line) {
             case HistoryLine.End end -> sampler.expectLength(end.at());
+            case HistoryLine.LoadEnded end -> loadEnd = end.at();
             case HistoryLine.Injected fault -> injected.add(fault);
             case HistoryLine.Healed fault -> healed.put(fault.fault(), fault.at());
             case HistoryLine.Leader leader -> {
@@ -80,12 +86,13 @@ final class TimelineBuilder {
         return faults().stream().anyMatch(it -> disrupted.anyIn(it.from(), it.to()));
     }
 
-    RunTimeline build(HistoryLine.Begin begin) {
-        var outages = Stream.of(reads, writes).flatMap(it -> it.longestOutage(length).stream());
+    RunTimeline build(HistoryLine.Begin begin, StepIndex steps) {
+        var outages = Stream.of(reads, writes).flatMap(it -> it.longestOutage(length, loadEnd).stream());
         return new RunTimeline(
                 begin,
                 length,
                 faults(),
+                steps.listSteps(length),
                 leaderTerms(),
                 writing.runs("writes"),
                 operations,

@@ -1,9 +1,11 @@
 package turtlelab.checker.check;
 
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import turtlelab.checker.history.HistoryLine;
@@ -16,6 +18,7 @@ final class WatchChecker {
 
     private final ViolationCollector collector = new ViolationCollector(Guarantee.WATCHES);
     private final Map<String, Watch> watches = new LinkedHashMap<>();
+    private final Set<String> departed = new HashSet<>();
     private final RevisionModel model;
     private int resumed;
     private @Nullable Divergence divergence;
@@ -50,6 +53,11 @@ final class WatchChecker {
 
     void expect(List<String> members) {
         members.forEach(this::watch);
+    }
+
+    /** Lets the watches of members that have left the cluster end early. */
+    void excuse(Set<String> members) {
+        departed.addAll(members);
     }
 
     void resumed() {
@@ -153,7 +161,7 @@ final class WatchChecker {
 
     private void checkDelivered(Watch watch, RevisionModel.Entry entry) {
         if (entry.revision() > watch.revision) {
-            if (entry.revision() <= requiredRevision) {
+            if (entry.revision() <= requiredRevision && !departed.contains(watch.member)) {
                 collector.inconclusive("the watch at " + watch.member + " did not reach the last revision");
             }
         } else if ((entry.deliveredBy & watch.bit) == 0 && !watch.hasSkipped(entry.revision())) {

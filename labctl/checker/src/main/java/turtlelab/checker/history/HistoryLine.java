@@ -18,6 +18,15 @@ import java.util.List;
     @JsonSubTypes.Type(name = "leader", value = HistoryLine.Leader.class),
     @JsonSubTypes.Type(name = "struck", value = HistoryLine.Injected.class),
     @JsonSubTypes.Type(name = "healed", value = HistoryLine.Healed.class),
+    @JsonSubTypes.Type(name = "paused", value = HistoryLine.PauseState.class),
+    @JsonSubTypes.Type(name = "voters", value = HistoryLine.Membership.class),
+    @JsonSubTypes.Type(name = "step", value = HistoryLine.StepBegun.class),
+    @JsonSubTypes.Type(name = "step-end", value = HistoryLine.StepEnded.class),
+    @JsonSubTypes.Type(name = "observed", value = HistoryLine.Observation.class),
+    @JsonSubTypes.Type(name = "command", value = HistoryLine.CommandBegun.class),
+    @JsonSubTypes.Type(name = "command-end", value = HistoryLine.CommandEnded.class),
+    @JsonSubTypes.Type(name = "limit", value = HistoryLine.OutageLimit.class),
+    @JsonSubTypes.Type(name = "load-end", value = HistoryLine.LoadEnded.class),
     @JsonSubTypes.Type(name = "stalled", value = HistoryLine.Stall.class),
     @JsonSubTypes.Type(name = "hash", value = HistoryLine.Hash.class),
     @JsonSubTypes.Type(name = "end", value = HistoryLine.End.class)
@@ -142,6 +151,41 @@ public sealed interface HistoryLine {
             return "fault %d is healed".formatted(fault);
         }
     }
+
+    /** A node's process was suspended, or runs on. */
+    record PauseState(String member, long at, boolean paused) implements HistoryLine {}
+
+    /**
+     * The cluster's voters, at first and whenever they change.
+     *
+     * @param absent those that get no requests from the recorder, and do not run
+     */
+    record Membership(long at, List<String> voters, List<String> absent) implements HistoryLine {}
+
+    /** labctl began an operation on the lab, such as {@code stop turtle1}. */
+    record StepBegun(int step, long at, String words) implements HistoryLine {}
+
+    /** That operation has ended, with or without success. */
+    record StepEnded(int step, long at) implements HistoryLine {}
+
+    /** Something other than labctl changed a process or the membership, at some time in this interval. */
+    record Observation(long at, long until, String words) implements HistoryLine {}
+
+    /** The user's command was started. */
+    record CommandBegun(long at, String command) implements HistoryLine {}
+
+    /**
+     * That command has ended.
+     *
+     * @param failure a phrase, such as {@code exited with 3}; empty if it has succeeded
+     */
+    record CommandEnded(long at, String failure) implements HistoryLine {}
+
+    /** The longest outage that the user accepts. */
+    record OutageLimit(long at, long limit) implements HistoryLine {}
+
+    /** The clients begin no more rounds of requests. */
+    record LoadEnded(long at) implements HistoryLine {}
 
     /** The recorder did not run in this interval, and probably nothing else on its host did. */
     record Stall(long at, long until) implements HistoryLine {}

@@ -14,6 +14,9 @@ import java.util.stream.Stream;
  */
 public record OpReply(Outcome outcome, long revision, boolean wrote, List<Pair> seen, long ttl, String why) {
 
+    /** How many keys a message lists. */
+    public static final int MAX_SHOWN = 20;
+
     /** What the client knows about the effect of its request. */
     public enum Outcome {
         OK,
@@ -88,7 +91,8 @@ public record OpReply(Outcome outcome, long revision, boolean wrote, List<Pair> 
                     yield "TTL %d s".formatted(ttl);
                 }
                 var result = "%s at revision %d".formatted(wrote ? "written" : "returned", revision);
-                yield seen.isEmpty() ? result : result + " with " + seen;
+                var found = seen.size() > MAX_SHOWN ? seen.size() + " keys" : seen.toString();
+                yield seen.isEmpty() ? result : result + " with " + found;
             }
         };
     }

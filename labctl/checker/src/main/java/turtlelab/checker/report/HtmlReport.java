@@ -35,6 +35,12 @@ public final class HtmlReport {
                 verdict.validity().name(),
                 verdict.validity(),
                 verdict.reason());
+        if (ImpactTexts.areWanted(verdict)) {
+            ImpactTexts.describeFigures(verdict.impact()).forEach(it -> add("<p>{}</p>", it));
+            add("<ul>");
+            ImpactTexts.describeSteps(verdict).forEach(it -> add("<li>{}", it));
+            add("</ul>");
+        }
         verdict.firstViolation().ifPresent(it -> {
             show("First violation", it);
             ReportTexts.knownBugs(verdict).ifPresent(hint -> add("<p>{}</p>", hint));

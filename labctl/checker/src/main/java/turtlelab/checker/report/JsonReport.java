@@ -8,6 +8,7 @@ import java.util.Locale;
 import turtlelab.checker.history.HistoryLine;
 import turtlelab.checker.result.CheckVerdict;
 import turtlelab.checker.result.Counterexample;
+import turtlelab.checker.result.RunImpact;
 import turtlelab.checker.result.RunTimeline;
 
 /** A machine-readable report. */
@@ -27,6 +28,7 @@ public final class JsonReport {
                 .put("elections", timeline.elections());
         addOrigin(timeline.begin(), json);
         addTimeline(timeline, json);
+        addImpact(verdict.impact(), json);
         var guarantees = json.putObject("promises");
         for (var result : verdict.results()) {
             var guarantee = guarantees
@@ -61,9 +63,42 @@ public final class JsonReport {
         }
         var faults = over.putArray("faults");
         timeline.faults().forEach(it -> addInterval(it.from(), it.to(), faults).put("fault", it.name()));
+        var steps = over.putArray("steps");
+        timeline.steps().forEach(it -> addInterval(it.from(), it.to(), steps).put("step", it.name()));
         var leaders = over.putArray("leaders");
         timeline.leaders()
                 .forEach(it -> addInterval(it.from(), it.to(), leaders).put("member", it.name()));
+    }
+
+    private static void addImpact(RunImpact impact, ObjectNode json) {
+        impact.command()
+                .ifPresent(it -> json.putObject("run")
+                        .put("command", it.text())
+                        .put("from", it.from() / 1e9)
+                        .put("to", it.to() / 1e9)
+                        .put("failure", it.failure()));
+        impact.loss()
+                .ifPresent(it -> addFigure("lostWrites", it.causes(), json)
+                        .put("lost", it.lost())
+                        .put("acknowledged", it.acknowledged())
+                        .put("unread", it.unread()));
+        var outage = impact.outage().orElse(new RunImpact.Outage(0, 0, List.of()));
+        addFigure("longestOutage", outage.causes(), json)
+                .put("seconds", outage.length() / 1e9)
+                .put("from", outage.from() / 1e9);
+        impact.tolerance()
+                .ifPresent(it -> addFigure("lowestTolerance", it.causes(), json)
+                        .put("failures", it.failures())
+                        .put("working", it.working())
+                        .put("voters", it.voters())
+                        .put("from", it.from() / 1e9)
+                        .put("to", it.to() / 1e9));
+    }
+
+    private static ObjectNode addFigure(String name, List<String> causes, ObjectNode json) {
+        var figure = json.putObject(name);
+        causes.forEach(figure.putArray("steps")::add);
+        return figure;
     }
 
     private static ObjectNode addInterval(long from, long to, ArrayNode array) {

@@ -11,9 +11,9 @@ final class ReportTexts {
 
     private ReportTexts() {}
 
-    /** Where to look a violation up; nothing for turtled. */
+    /** Where to look a violation up; nothing for turtled, or if the user's own steps may have caused it. */
     static Optional<String> knownBugs(CheckVerdict verdict) {
-        return verdict.timeline().title().contains("turtled")
+        return verdict.timeline().title().contains("turtled") || verdict.wasOperated()
                 ? Optional.empty()
                 : Optional.of("The manual's page docs/guide/etcd-bugs.md lists known bugs of etcd by these kinds.");
     }

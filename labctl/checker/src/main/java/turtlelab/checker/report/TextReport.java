@@ -54,8 +54,19 @@ public final class TextReport {
             lines.add("");
             show("Allowed:  ", allowed);
         }
+        if (ImpactTexts.areWanted(verdict)) {
+            listImpact();
+        }
         lines.add("");
         addWrapped("", "Verdict: %s. %s".formatted(verdict.validity(), verdict.reason()));
+    }
+
+    private void listImpact() {
+        lines.add("");
+        var steps = ImpactTexts.describeSteps(verdict);
+        lines.add(steps.isEmpty() ? "The lab observed no step." : "Steps:");
+        steps.forEach(it -> addWrapped("  * ", it));
+        ImpactTexts.describeFigures(verdict.impact()).forEach(it -> addWrapped("", it));
     }
 
     private void lead(Counterexample first) {

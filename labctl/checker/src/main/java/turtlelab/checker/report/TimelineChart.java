@@ -106,6 +106,7 @@ record TimelineChart(long from, long to, List<Lane> lanes) {
         new TreeMap<>(byName(timeline.leaders(), from, to))
                 .forEach((name, terms) -> lanes.add(Lane.of(name + " leads", Style.LEADER, terms)));
         byName(timeline.faults(), from, to).forEach((name, times) -> lanes.add(Lane.of(name, Style.FAULT, times)));
+        byName(timeline.steps(), from, to).forEach((name, times) -> lanes.add(Lane.of(name, Style.FAULT, times)));
         return lanes;
     }
 

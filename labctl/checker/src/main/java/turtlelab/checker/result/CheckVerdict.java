@@ -16,6 +16,7 @@ import turtlelab.checker.history.HistoryLine;
  */
 public record CheckVerdict(
         RunTimeline timeline,
+        RunImpact impact,
         boolean faultsHadEffect,
         List<CheckResult> results,
         List<Counterexample> allowedAnomalies,
@@ -25,29 +26,54 @@ public record CheckVerdict(
 
     /** Kept, broken or unproved. */
     public Validity validity() {
-        return worst() == Validity.UNTRIED
-                        || (worst() == Validity.KEPT && (faultsIneffective() || hasInjectedAnomaly()))
-                ? Validity.UNPROVED
-                : worst();
+        if (impact.exceedsOutageLimit()) {
+            return Validity.BROKEN;
+        }
+        boolean provesNothing = impact.commandFailure().isPresent() || faultsIneffective() || hasInjectedAnomaly();
+        return worst() == Validity.UNTRIED || (worst() == Validity.KEPT && provesNothing) ? Validity.UNPROVED : worst();
     }
 
     /** The explanation that follows the verdict. */
     public String reason() {
-        return switch (worst()) {
-            case BROKEN -> "A guarantee was violated: a correct cluster cannot return these responses.";
-            case UNPROVED, UNTRIED -> "No violation was found, but not every guarantee could be checked.";
-            case KEPT -> {
-                if (hasInjectedAnomaly()) {
-                    yield "The injected anomaly was not detected. Run for longer, or with another --workload.";
-                }
-                if (faultsIneffective()) {
-                    yield "The faults had no effect: no election and no failed request. Try stronger ones.";
-                }
-                yield timeline.faults().isEmpty()
-                        ? "No violation was found, but no faults were injected."
-                        : "The faults had an effect, and no guarantee was violated.";
-            }
-        };
+        if (worst() == Validity.BROKEN) {
+            return wasOperated()
+                    ? "A guarantee was violated, either by a step of this run or by the cluster itself."
+                    : "A guarantee was violated: a correct cluster cannot return these responses.";
+        }
+        if (impact.exceedsOutageLimit()) {
+            return "The longest outage exceeded the limit of %s (--max-outage)."
+                    .formatted(RunTimeline.seconds(impact.outageLimit()));
+        }
+        if (impact.commandFailure().isPresent()) {
+            return "No violation was found, but the command %s."
+                    .formatted(impact.commandFailure().get());
+        }
+        return worst() == Validity.KEPT
+                ? explainKept()
+                : "No violation was found, but not every guarantee could be checked.";
+    }
+
+    private String explainKept() {
+        if (hasInjectedAnomaly()) {
+            return "The injected anomaly was not detected. Run for longer, or with another --workload.";
+        }
+        if (faultsIneffective()) {
+            return "The faults had no effect: no election and no failed request. Try stronger ones.";
+        }
+        if (impact.command().isPresent()) {
+            return "The command succeeded, and no guarantee was violated.";
+        }
+        if (!timeline.faults().isEmpty() && faultsHadEffect) {
+            return "The faults had an effect, and no guarantee was violated.";
+        }
+        return wasOperated()
+                ? "The lab was changed during the run, and no guarantee was violated."
+                : "No violation was found, but no faults were injected.";
+    }
+
+    /** Whether the user has run a command, or has changed the lab by other means than faults. */
+    public boolean wasOperated() {
+        return impact.command().isPresent() || !timeline.steps().isEmpty();
     }
 
     /** The violation that the history shows first. */
@@ -72,7 +98,7 @@ public record CheckVerdict(
     }
 
     private boolean faultsIneffective() {
-        return !timeline.faults().isEmpty() && !faultsHadEffect;
+        return !timeline.faults().isEmpty() && !faultsHadEffect && !wasOperated();
     }
 
     private Validity worst() {

@@ -7,6 +7,7 @@ import turtlelab.checker.history.HistoryLine;
 /**
  * The timeline of a run, independent of the verdict. Times are those of its history.
  *
+ * @param steps the operations of labctl on the lab, and the changes that others were seen to make
  * @param writing the intervals in which writes were acknowledged
  * @param unsuccessful the number of operations that the cluster did not serve
  * @param outages the longest unavailability of reads and of writes, where there was any
@@ -15,6 +16,7 @@ public record RunTimeline(
         HistoryLine.Begin begin,
         long length,
         List<Interval> faults,
+        List<Interval> steps,
         List<Interval> leaders,
         List<Interval> writing,
         long operations,
@@ -68,8 +70,14 @@ public record RunTimeline(
 
     /** The totals, in one line. */
     public String summary() {
-        return "Operations: %d in %d s, failed or unknown: %d. Faults: %d. Elections: %d."
-                .formatted(operations, length / 1_000_000_000, unsuccessful, faults.size(), elections());
+        return "Operations: %d in %d s, failed or unknown: %d. Faults: %d.%s Elections: %d."
+                .formatted(
+                        operations,
+                        length / 1_000_000_000,
+                        unsuccessful,
+                        faults.size(),
+                        steps.isEmpty() ? "" : " Steps: %d.".formatted(steps.size()),
+                        elections());
     }
 
     /** Formats a history time for display. */

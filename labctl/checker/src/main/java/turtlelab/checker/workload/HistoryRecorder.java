@@ -35,6 +35,8 @@ public final class HistoryRecorder implements AutoCloseable {
     private final Clock time;
     private final HistorySink sink;
     private final StallRecorder stalls;
+    private final StepRecorder steps;
+    private final UniqueKeyWriter uniqueKeys;
     private final WorkloadThreads clients = new WorkloadThreads();
     private final WorkloadThreads observers = new WorkloadThreads();
     private final List<WatchRecorder> watchers = new ArrayList<>();
@@ -61,6 +63,8 @@ public final class HistoryRecorder implements AutoCloseable {
         this.time = time;
         this.sink = new HistorySink(history, time, leaseIds.nextLong(1, 1L << 48));
         this.stalls = new StallRecorder(sink);
+        this.steps = new StepRecorder(sink);
+        this.uniqueKeys = new UniqueKeyWriter(sink);
     }
 
     public void begin(RecordingPlan plan) throws StartException, InterruptedException {
@@ -135,6 +139,15 @@ public final class HistoryRecorder implements AutoCloseable {
         });
     }
 
+    /** Adds clients whose writes can be counted if they are lost, for a run of at most this length. */
+    public void startUniqueKeys(Duration length) {
+        uniqueKeys.start(members, length, clients);
+    }
+
+    public StepRecorder steps() {
+        return steps;
+    }
+
     public void processChanged(String member, boolean running) {
         sink.write(new HistoryLine.ProcessState(member, sink.now(), running));
     }
@@ -171,12 +184,14 @@ public final class HistoryRecorder implements AutoCloseable {
 
     /** Stops the load, waits until every watch has delivered a final write, and collects hashes. */
     public void catchUp() throws InterruptedException {
+        sink.write(new HistoryLine.LoadEnded(sink.now()));
         clients.finish();
         var deadline = Deadline.in(CATCH_UP_TIMEOUT, time);
         long last = lastWrite(deadline);
-        if (last > 0) {
-            for (var watcher : watchers) {
-                watcher.catchUp(last, deadline);
+        for (int i = 0; i < members.size() && last > 0; i++) {
+            if (!steps.hasLeft(members.get(i).name())) {
+                uniqueKeys.readBack(members.get(i));
+                watchers.get(i).catchUp(last, deadline);
             }
         }
     }

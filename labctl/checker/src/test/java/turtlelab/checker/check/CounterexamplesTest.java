@@ -70,7 +70,7 @@ class CounterexamplesTest {
     @Test
     void aLostWriteNamesWhatItsRevisionHolds() throws Exception {
         history.operation(OpRequest.put("x", "1", 0), wrote(2));
-        assertThat(violations()).contains("revision 2 should be [put x=1], but is [put k=one]");
+        assertThat(violations()).contains("revision 2 was [put k=one], but was later given to [put x=1]");
     }
 
     @Test

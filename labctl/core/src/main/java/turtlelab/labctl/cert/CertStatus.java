@@ -20,6 +20,8 @@ import turtlelab.drivers.exec.LabException;
 public record CertStatus(CertSubject subject, Optional<CertificateInfo> info, String defect) {
     public static final String REVOKED = "revoked";
 
+    public static final String WRONG_CA_FILE = "installed with a ca.pem that lacks the lab's authority";
+
     /** Validates the copy in the CA's own folder. */
     public static CertStatus of(LabCa ca, CertSubject subject) {
         return of(ca, subject, subject.hosts().stream().findFirst(), () -> Pem.certificates(ca.certificate(subject)));

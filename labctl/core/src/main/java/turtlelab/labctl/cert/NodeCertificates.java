@@ -19,10 +19,13 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import turtlelab.common.host.HostSystem;
 import turtlelab.common.tls.CertificateInfo;
+import turtlelab.common.tls.CertifiedKey;
 import turtlelab.common.tls.Pem;
+import turtlelab.common.tls.TlsFileException;
 import turtlelab.drivers.api.Driver;
 import turtlelab.drivers.api.DriverCapability;
 import turtlelab.drivers.api.NodeSpec;
+import turtlelab.drivers.exec.CommandFailedException;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.exec.NodePath;
 import turtlelab.drivers.exec.ShellCommand;
@@ -183,17 +186,53 @@ public record NodeCertificates(LabCa ca, Driver driver, NodeSpec node, String ad
         }
     }
 
-    /** Validates the copies on the node. */
+    /** Validates the copies on the node, each with its key and with the CA file that it is used with. */
     public List<CertStatus> inspect() {
-        return subjects().stream()
-                .map(it -> CertStatus.of(ca, it, Optional.of(address()), () -> readFromNode(it)))
-                .toList();
+        boolean trustsLab = trustsLab();
+        var all = new ArrayList<CertStatus>();
+        for (var subject : subjects()) {
+            var status = CertStatus.of(ca, subject, Optional.of(address()), () -> readCertificates(subject));
+            var defect = trustsLab ? status.defect() : CertStatus.WRONG_CA_FILE;
+            if (defect.isEmpty()) {
+                defect = findPairDefect(subject, status.info().orElseThrow());
+            }
+            all.add(new CertStatus(subject, status.info(), defect));
+        }
+        return all;
     }
 
-    private List<X509Certificate> readFromNode(CertSubject subject) {
-        var file = pathOnNode(ca.certificate(subject));
-        return Pem.certificates(
-                Path.of(file.toString()), driver.shell(node).expect(ShellCommand.of("cat", file.toString())));
+    private boolean trustsLab() {
+        try {
+            return readCertificates(LabCa.SELF)
+                    .contains(Pem.certificates(ca.certificate(LabCa.SELF)).getFirst());
+        } catch (TlsFileException | CommandFailedException _) {
+            return false;
+        } catch (LabException _) { // The machine is away, which the certificates' own defect says.
+            return true;
+        }
+    }
+
+    private String findPairDefect(CertSubject subject, CertificateInfo info) {
+        if (!subject.commonName().isEmpty() && !subject.commonName().equals(info.commonName())) {
+            return "without the common name '%s', which its peers require".formatted(subject.commonName());
+        }
+        var file = Path.of(pathOnNode(ca.key(subject)).toString());
+        try {
+            var pair = new CertifiedKey(List.of(info.certificate()), Pem.privateKey(file, readText(ca.key(subject))));
+            return pair.isMatching(file) ? "" : "installed with the key of another certificate";
+        } catch (TlsFileException | LabException e) {
+            return "installed with an unreadable key (" + e.getMessage() + ")";
+        }
+    }
+
+    private List<X509Certificate> readCertificates(CertSubject subject) {
+        var file = ca.certificate(subject);
+        return Pem.certificates(Path.of(pathOnNode(file).toString()), readText(file));
+    }
+
+    /** Reads the node's copy of this file of the CA's folder. */
+    private String readText(Path file) {
+        return driver.shell(node).expect(ShellCommand.of("cat", pathOnNode(file).toString()));
     }
 
     private NodePath pathOnNode(Path file) {

@@ -10,6 +10,7 @@ import turtlelab.drivers.api.Driver;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.exec.ShellCommand;
+import turtlelab.drivers.local.LocalDriver;
 import turtlelab.drivers.machine.EtcdInstallation;
 import turtlelab.drivers.machine.MachineDriver;
 import turtlelab.drivers.vagrant.VagrantDriver;
@@ -143,6 +144,7 @@ public record LabEngine(LiveLab live) {
                     .formatted(
                             versions.getFirst().majorMinor(), versions.getLast().majorMinor()));
         }
+        checkMetricsUrls();
         for (var node : nodes) {
             var variables = live.spec().settings().variables(node.name());
             checkV2(node, variables);
@@ -152,8 +154,28 @@ public record LabEngine(LiveLab live) {
         }
     }
 
+    /** Local nodes share the host's addresses, so that only the first to start would get a URL that two have. */
+    private void checkMetricsUrls() {
+        if (!(live.driver() instanceof LocalDriver)) {
+            return;
+        }
+        var owners = new HashMap<String, String>();
+        for (var node : live.spec().nodes()) {
+            var urls = live.spec().settings().variables(node.name()).getOrDefault("ETCD_LISTEN_METRICS_URLS", "");
+            for (var url : urls.split(",", -1)) {
+                var other = url.startsWith("http") ? owners.putIfAbsent(url, node.name()) : null;
+                if (other != null) {
+                    throw LabException.invalid(("%s and %s run on one host, and cannot both listen at %s: give each"
+                                    + " its own URL, as in `--set %s:listen-metrics-urls=http://%s:2381`")
+                            .formatted(other, node.name(), url, node.name(), node.boundAddress()));
+                }
+            }
+        }
+    }
+
     /** Checks the files that these nodes will have once the lab's settings have replaced those of {@code before}. */
     public void checkChange(LabSpec before, List<NodeSpec> nodes) {
+        checkMetricsUrls();
         for (var node : nodes) {
             if (etcd(node).isPresent() && live.isProvisioned(node)) {
                 var wanted = live.spec().settings().variables(node.name());

@@ -210,6 +210,11 @@ public final class LabFolder {
         return saved().resolve("recording.jsonl");
     }
 
+    /** The operations of labctl on the lab, for a running check. */
+    Path operations() {
+        return saved().resolve("operations");
+    }
+
     /** The moves made in a challenge. */
     public Path moves() {
         return saved().resolve("moves.jsonl");

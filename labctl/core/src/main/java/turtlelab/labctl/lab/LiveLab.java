@@ -290,6 +290,7 @@ public final class LiveLab {
             launches.put(node, LogOffset.atEndOf(driver.location(node).log().onHost()));
         }
         settings(node).recordLaunch();
+        new SignalRecord(folder, node).recordLaunch();
         driver.launch(node, engine().prepareLaunch(node));
         faultDaemon().wake();
     }
@@ -305,19 +306,7 @@ public final class LiveLab {
      * @return whether there was one
      */
     public boolean signal(NodeSpec node, Signal signal) {
-        var process = process(node);
-        if (process.isEmpty()) {
-            return false;
-        }
-        var output = driver.signal(node, process.get(), signal.name());
-        if (!output.succeeded() && process(node).isPresent()) {
-            throw LabException.unavailable("%s cannot be signalled: %s"
-                    .formatted(node.name(), output.err().strip()));
-        }
-        if (signal == Signal.KILL) {
-            new DiskTracer(this, node).detach(process.get());
-        }
-        return true;
+        return new NodeSignaller(this, node).send(signal);
     }
 
     /** Removes these nodes with their data and logs; their daemons must have been stopped. */

@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.exec.LocalShell;
@@ -36,6 +37,24 @@ public record NodeData(LiveLab lab, NodeSpec node, NodePath directory, NodePath 
             if [ -e "$2.new" ]; then rm -rf "$2"; mv "$2.new" "$2"; echo moved; fi
             """;
 
+    /** Prints the first directory or file that the engines need, and that this user cannot open. */
+    private static final String FIND_INACCESSIBLE = """
+            for path in "$0" "$1"; do
+                while [ ! -e "$path" ]; do path=$(dirname "$path"); done
+                [ ! -d "$path" ] || [ -x "$path" ] || { echo "$path"; exit; }
+            done
+            for path in "$0" "$0/member" "$0/member/snap" "$0/member/snap/db" "$0/member/state.mv" "$1" "$1"/*.wal; do
+                [ -e "$path" ] || continue
+                [ -r "$path" ] && [ -w "$path" ] && { [ ! -d "$path" ] || [ -x "$path" ]; } || { echo "$path"; exit; }
+            done
+            """;
+
+    /** Prints the new place. */
+    private static final String SET_SNAPSHOTS_ASIDE = """
+            [ -e "$0/member/snap" ] || exit 0
+            old=$(mktemp -d "$0/replaced-XXXXXX") && mv "$0/member/snap" "$old" && echo "$old"
+            """;
+
     /** The data where the node's settings file says it is. */
     public static NodeData of(LiveLab lab, NodeSpec node) {
         var placement = lab.settings(node).readPlacement();
@@ -47,9 +66,29 @@ public record NodeData(LiveLab lab, NodeSpec node, NodePath directory, NodePath 
         return new NodeData(lab, node, other, NodePlacement.defaultWal(other));
     }
 
-    /** Whether there is a WAL segment, by which both engines tell a member from a new node. */
+    /**
+     * Whether there is a WAL segment, by which both engines tell a member from a new node. A directory that cannot be
+     * read counts as having one, since it must not be taken for an empty one.
+     */
     public boolean hasWal() {
-        return list(wal).stream().anyMatch(it -> it.endsWith(".wal"));
+        var listing = shell().run(ShellCommand.of("ls", wal.toString()));
+        return listing.succeeded()
+                ? listing.out().lines().anyMatch(it -> it.endsWith(".wal"))
+                : findInaccessible().isPresent();
+    }
+
+    /** The files of the WAL, in their order. */
+    public List<NodePath> listWalSegments() {
+        return list(wal).stream()
+                .filter(it -> it.endsWith(".wal"))
+                .sorted()
+                .map(wal::resolve)
+                .toList();
+    }
+
+    /** A directory or file of the data that labctl's user may not read or write. On a machine that user is root. */
+    public Optional<String> findInaccessible() {
+        return shell().run(command(FIND_INACCESSIBLE)).out().lines().findFirst();
     }
 
     public boolean hasDatabase() {
@@ -67,6 +106,16 @@ public record NodeData(LiveLab lab, NodeSpec node, NodePath directory, NodePath 
 
     public boolean hasOldCopy() {
         return exists(oldCopy());
+    }
+
+    /** Whether {@link #setAside} would delete an earlier copy. */
+    public boolean wouldDisplaceOldCopy() {
+        return hasOldCopy() && (exists(directory.resolve("member")) || hasWal());
+    }
+
+    /** Moves the database and the snapshots of a stopped etcd into a new directory, and returns that. */
+    public Optional<String> setSnapshotsAside() {
+        return shell().expect(command(SET_SNAPSHOTS_ASIDE)).lines().findFirst();
     }
 
     /** Whether the node's directories exist or can be created, and can be written. */
@@ -129,7 +178,12 @@ public record NodeData(LiveLab lab, NodeSpec node, NodePath directory, NodePath 
 
     /** Copies the database into this folder of the host, and returns the copy. */
     public Path copyDatabase(Path folder) {
-        var source = database().toString();
+        return copy(database(), folder);
+    }
+
+    /** Copies a file of the node into this folder of the host, and returns the copy. */
+    public Path copy(NodePath file, Path folder) {
+        var source = file.toString();
         var copy = folder.resolve(source.substring(source.lastIndexOf('/') + 1));
         if (lab.driver() instanceof MachineDriver machines) {
             machines.shell(node).download(ShellCommand.of("cat", source), copy);
@@ -139,8 +193,8 @@ public record NodeData(LiveLab lab, NodeSpec node, NodePath directory, NodePath 
         return copy;
     }
 
-    /** Whether the settings or a data file have changed since the node last wrote to its log file, if it has one. */
-    public boolean hasChangedSinceLastRun() {
+    /** Whether the settings or a data file have changed since the node last wrote to its output or to this log file. */
+    public boolean hasChangedSinceLastRun(Optional<NodePath> logFile) {
         if (!lab.hasLocalFiles(node)) {
             return false;
         }
@@ -149,6 +203,7 @@ public record NodeData(LiveLab lab, NodeSpec node, NodePath directory, NodePath 
                 "find", location.conf().toString(), directory.resolve("member").toString()));
         args.addAll(List.of(
                 "-type", "f", "!", "-name", "*.tmp", "-cnewer", location.log().toString()));
+        logFile.filter(this::exists).ifPresent(it -> args.addAll(List.of("-cnewer", it.toString())));
         return !shell().run(ShellCommand.of(args)).out().isBlank();
     }
 

@@ -40,7 +40,7 @@ public record NodePlacement(UrlAuthority client, UrlAuthority peer, NodePath dat
                         .orElse(defaultWal(directory)));
     }
 
-    private static NodePath resolve(String path, NodePath workingDirectory) {
+    static NodePath resolve(String path, NodePath workingDirectory) {
         var trimmed = path.replaceFirst("(?<=.)/+$", "");
         return path.startsWith("/") ? new NodePath(trimmed) : workingDirectory.resolve(trimmed);
     }

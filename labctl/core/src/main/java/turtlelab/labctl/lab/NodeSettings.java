@@ -107,6 +107,20 @@ public record NodeSettings(LiveLab lab, NodeSpec node) {
                 : launched;
     }
 
+    /** The value of a variable that the node runs with, or would start with. No machine is asked. */
+    public Optional<String> findEffective(String variable) {
+        return effective().flatMap(it -> it.get(variable));
+    }
+
+    /** The file that a path in the node's settings names. */
+    public NodePath resolve(String path) {
+        return NodePlacement.resolve(path, workingDirectory());
+    }
+
+    private NodePath workingDirectory() {
+        return lab.hasLocalFiles(node) ? NodePath.ofHost(lab.folder().path().resolve(node.name())) : new NodePath("");
+    }
+
     /** Where the node is, or would be after a start. */
     NodePlacement placement(PlacementCache cache) {
         var text = lab.hasLocalFiles(node) ? readLocalText() : "";
@@ -130,9 +144,7 @@ public record NodeSettings(LiveLab lab, NodeSpec node) {
     private NodePlacement place(Optional<NodeConf> conf) {
         var location = lab.driver().location(node);
         var planned = NodePlacement.planned(location, lab.spec().portsOf(node));
-        var home =
-                lab.hasLocalFiles(node) ? NodePath.ofHost(lab.folder().path().resolve(node.name())) : new NodePath("");
-        return conf.map(it -> planned.with(it, home)).orElse(planned);
+        return conf.map(it -> planned.with(it, workingDirectory())).orElse(planned);
     }
 
     /** Remembers the present file as the one that the node runs with. */

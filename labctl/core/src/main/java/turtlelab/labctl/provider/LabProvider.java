@@ -17,6 +17,7 @@ import turtlelab.labctl.lab.BootstrapConfig;
 import turtlelab.labctl.lab.LabCertificates;
 import turtlelab.labctl.lab.LabSpec;
 import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lab.OperationLog;
 import turtlelab.labctl.lab.RecoverySource;
 import turtlelab.labctl.lab.RelayMode;
 import turtlelab.labctl.lab.RestartPlan;
@@ -31,9 +32,11 @@ import turtlelab.labctl.lab.action.ReplaceAction;
 import turtlelab.labctl.lab.action.ResetAction;
 import turtlelab.labctl.lab.action.RestartAction;
 import turtlelab.labctl.lab.action.RestoreAction;
+import turtlelab.labctl.lab.action.RestoreSummary;
 import turtlelab.labctl.lab.action.StartAction;
 import turtlelab.labctl.lab.action.StopAction;
 import turtlelab.labctl.lab.action.UpAction;
+import turtlelab.labctl.lab.action.WalReplayAction;
 import turtlelab.labctl.lab.diagnosis.ClusterRecord;
 import turtlelab.labctl.lab.diagnosis.LabDiagnosis;
 import turtlelab.labctl.lab.status.ClusterProbe;
@@ -56,6 +59,7 @@ public final class LabProvider {
     private final Duration timeout;
     private final FaultInjector faults;
     private final ClusterProbe probe;
+    private final OperationLog operations;
 
     /** Creates a provider whose nodes have this long to start or stop. */
     public LabProvider(LiveLab lab, ProgressReporter progress, Duration timeout) {
@@ -63,6 +67,7 @@ public final class LabProvider {
         this.progress = progress;
         this.timeout = timeout;
         this.probe = new ClusterProbe(lab);
+        this.operations = new OperationLog(lab.folder());
         this.faults = new FaultInjector(lab, progress);
     }
 
@@ -90,6 +95,7 @@ public final class LabProvider {
     public void restore(Path snapshot, long bumpedRevisions, RelayMode relay) throws InterruptedException {
         new RestoreAction(lab, progress).from(snapshot, bumpedRevisions);
         create(relay);
+        new RestoreSummary(lab).describe().forEach(progress::note);
     }
 
     /** Creates and starts a new lab without a relay, and returns once each node is healthy. */
@@ -101,7 +107,7 @@ public final class LabProvider {
     public void create(RelayMode relay) throws InterruptedException {
         var listed = new FaultStore(lab.faultDaemon()).effective().faults();
         boolean isFutile = new FaultDiagnosis(lab, listed).dividesNodes() && timeout.compareTo(DIVIDED_TIMEOUT) > 0;
-        try {
+        try (var _ = operations.begin("up", List.of())) {
             new UpAction(lab, progress, isFutile ? DIVIDED_TIMEOUT : timeout).run(relay);
         } catch (HealthWaiter.NotHealthyException e) {
             throw explain(e);
@@ -111,7 +117,7 @@ public final class LabProvider {
 
     /** Starts these nodes, and waits until they are healthy or known to lack a quorum. */
     public void start(List<NodeSpec> nodes) throws InterruptedException {
-        try {
+        try (var _ = operations.begin("start", nodes)) {
             new StartAction(lab, progress, timeout).run(nodes);
         } catch (HealthWaiter.NotHealthyException e) {
             throw explain(e);
@@ -121,11 +127,20 @@ public final class LabProvider {
 
     /** Starts these nodes in a way that a recovery or an experiment needs. */
     public void start(List<NodeSpec> nodes, StartOptions options) throws InterruptedException {
+        try (var _ = operations.begin("start " + options.describe(), nodes)) {
+            startWith(nodes, options);
+        }
+    }
+
+    private void startWith(List<NodeSpec> nodes, StartOptions options) throws InterruptedException {
         if (options.dataFrom().isPresent()) {
             new DataSwapAction(lab, progress).run(nodes, options.dataFrom().get());
         }
+        if (options.mode() == StartOptions.Mode.FROM_WAL) {
+            new WalReplayAction(lab, progress).run(nodes);
+        }
         switch (options.mode()) {
-            case NORMAL -> {
+            case NORMAL, FROM_WAL -> {
                 start(nodes);
                 requireSoundData(nodes);
             }
@@ -136,7 +151,9 @@ public final class LabProvider {
 
     /** Stops these nodes and starts them with the plan's changes. It stops none unless all could start again. */
     public void restart(List<NodeSpec> nodes, RestartPlan plan) throws InterruptedException {
-        new RestartAction(lab, progress, timeout, this::start).run(nodes, plan);
+        try (var _ = operations.begin("restart", nodes)) {
+            new RestartAction(lab, progress, timeout, this::start).run(nodes, plan);
+        }
         requireSoundData(nodes);
     }
 
@@ -158,33 +175,46 @@ public final class LabProvider {
      * @param startDelay the time between adding the member and starting it
      */
     public NodeSpec add(String name, boolean asLearner, Duration startDelay) throws InterruptedException {
-        return new AddNodeAction(
-                        lab, progress, new AddNodeAction.Options(asLearner, startDelay, timeout), this::diagnose)
-                .run(name);
+        try (var _ = operations.begin("add " + name, List.of())) {
+            return new AddNodeAction(
+                            lab, progress, new AddNodeAction.Options(asLearner, startDelay, timeout), this::diagnose)
+                    .run(name);
+        }
     }
 
     /** Moves the data of these nodes aside, and makes them new members of the cluster. */
     public void replace(List<NodeSpec> nodes) throws InterruptedException {
         var action = new ReplaceAction(lab, progress, timeout);
-        action.run(nodes);
+        try (var _ = operations.begin("replace", nodes)) {
+            action.run(nodes);
+        }
         action.requireEqualKeys(nodes);
     }
 
     /** Makes the lab's nodes a new cluster with this data, and moves their old data aside. */
     public void recover(RecoverySource source) throws InterruptedException {
-        new RecoverAction(lab, progress, timeout).run(source);
-        faults.discardDamage();
-        start(lab.spec().nodes());
+        try (var _ = operations.begin("restart " + String.join(" ", source.arguments()), List.of())) {
+            new RecoverAction(lab, progress, timeout).run(source);
+            faults.discardDamage();
+            start(lab.spec().nodes());
+        }
+        if (!(source instanceof RecoverySource.Empty)) {
+            new RestoreSummary(lab).describe().forEach(progress::note);
+        }
     }
 
     /** Stops these nodes gracefully. */
     public void stop(List<NodeSpec> nodes) throws InterruptedException {
-        new StopAction(lab, progress, timeout).run(nodes);
+        try (var _ = operations.begin("stop", nodes)) {
+            new StopAction(lab, progress, timeout).run(nodes);
+        }
     }
 
     /** Removes the lab with all its data. */
     public void destroy() throws InterruptedException {
-        new DownAction(lab, progress, timeout).run();
+        try (var _ = operations.begin("down", List.of())) {
+            new DownAction(lab, progress, timeout).run();
+        }
     }
 
     /** Empties the lab of an exercise, and keeps its processes for the next. Returns false for any other lab. */

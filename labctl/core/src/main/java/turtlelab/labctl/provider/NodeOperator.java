@@ -11,6 +11,7 @@ import turtlelab.labctl.fault.action.KillFault;
 import turtlelab.labctl.fault.action.PauseFault;
 import turtlelab.labctl.lab.BootstrapConfig;
 import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lab.OperationLog;
 import turtlelab.labctl.lab.SettingEdit;
 import turtlelab.labctl.lab.action.HealthWaiter;
 import turtlelab.labctl.lab.action.ManualMembership;
@@ -41,7 +42,7 @@ public final class NodeOperator {
 
     /** Starts its process without checks or waiting. That it exits at once is no error, since that may be the point. */
     public void launch() {
-        try {
+        try (var _ = begin("start")) {
             lab.launch(node);
         } catch (UnitStartException e) {
             DebugLog.trace("systemd saw " + node.name() + " exit at once", e);
@@ -55,17 +56,23 @@ public final class NodeOperator {
 
     /** Ends its process with SIGKILL. */
     public void kill() throws InterruptedException {
-        new KillFault(lab, node).inject();
+        try (var _ = begin("kill")) {
+            new KillFault(lab, node).inject();
+        }
     }
 
     /** Suspends its process with SIGSTOP. */
     public void pause() throws InterruptedException {
-        new PauseFault(lab, node).inject();
+        try (var _ = begin("pause")) {
+            new PauseFault(lab, node).inject();
+        }
     }
 
     /** Continues its process, if that is paused. */
     public void resume() throws InterruptedException {
-        new PauseFault(lab, node).heal();
+        try (var _ = begin("resume")) {
+            new PauseFault(lab, node).heal();
+        }
     }
 
     /** Undoes these edits of its settings file, from its next start. */
@@ -92,5 +99,9 @@ public final class NodeOperator {
     public void delete() throws InterruptedException {
         new StopAction(lab, progress, timeout).run(List.of(node));
         lab.remove(node);
+    }
+
+    private OperationLog.Operation begin(String command) {
+        return new OperationLog(lab.folder()).begin(command, List.of(node));
     }
 }

@@ -17,7 +17,19 @@ public record StartOptions(Mode mode, Optional<Path> dataFrom) {
         NORMAL,
         /** They are not compared afterwards, because the caller times the start or expects a split. */
         UNCOMPARED,
+        /** The same as {@link #NORMAL}, after each etcd has built its database again from its WAL. */
+        FROM_WAL,
         /** The one node becomes a cluster of its own, after permanent quorum loss. */
         FORCE_NEW_CLUSTER
+    }
+
+    /** The options of {@code labctl start} that ask for this. */
+    String describe() {
+        var flag = switch (mode) {
+            case NORMAL, UNCOMPARED -> "";
+            case FROM_WAL -> "--from-wal ";
+            case FORCE_NEW_CLUSTER -> "--force-new-cluster ";
+        };
+        return flag + dataFrom.map(it -> "--data-from " + it).orElse("");
     }
 }

@@ -35,4 +35,13 @@ class SupportedFaultsTest extends FakeLabFixture {
 
         assertRefused(() -> provider.faults().add(FaultSpec.parse("power-loss all"), true), "etcd on machines");
     }
+
+    @Test
+    void aMemoryLimitWorksOnMachinesButNotInContainers() {
+        var fault = FaultSpec.parse("memory-limit leader 200M");
+        assertThat(onMachines(Engine.ETCD).unsupportedReason(fault)).isEmpty();
+        var containers = LiveLab.on(LabFile.defaults().withDriver("docker"), new LabFolder(folder.resolve(".lab")));
+        assertThat(new SupportedFaults(containers).unsupportedReason(fault).orElseThrow())
+                .contains("on Linux with prlimit");
+    }
 }

@@ -44,6 +44,7 @@ import turtlelab.labctl.render.ExitCodes;
             "%nExamples:",
             "  labctl check --for 60s --faults random",
             "  labctl check --for 60s --workload all",
+            "  labctl check --run ./runbook.sh --max-outage 5s",
             "  labctl check --for 5s --inject-anomaly stale-read",
             "  labctl check --endpoints http://127.0.0.1:2379",
             "  labctl check monday.jsonl"

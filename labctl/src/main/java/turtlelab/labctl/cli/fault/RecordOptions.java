@@ -3,11 +3,13 @@ package turtlelab.labctl.cli.fault;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -26,6 +28,7 @@ import turtlelab.common.host.UserShell;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.check.CheckRun;
 import turtlelab.labctl.check.CheckTarget;
+import turtlelab.labctl.check.UserCommand;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.cli.support.LabctlVersion;
 import turtlelab.labctl.cli.support.OptionValues;
@@ -36,6 +39,7 @@ import turtlelab.labctl.provider.ClientVariables;
 final class RecordOptions {
 
     private static final int MAX_CLIENTS = 64;
+    private static final Duration COMMAND_TIMEOUT = Duration.ofHours(1);
 
     @Mixin
     private final ScriptOptions scripting = new ScriptOptions();
@@ -46,6 +50,19 @@ final class RecordOptions {
             description =
                     "A script of faults: a file, `random`, or another name from `labctl" + " fault list --scripts`.")
     private String faults = "";
+
+    @Option(
+            names = "--run",
+            paramLabel = "COMMAND",
+            description = "Run the workload around this shell command, with the lab's variables set, and report"
+                    + " what its steps have cost. It may take as long as --for (default: 1h).")
+    private @Nullable String command;
+
+    @Option(
+            names = "--max-outage",
+            paramLabel = "DURATION",
+            description = "Give the verdict `broken` if no write is acknowledged for longer than this.")
+    private @Nullable String maxOutage;
 
     @Option(
             names = "--workload",
@@ -96,7 +113,10 @@ final class RecordOptions {
      * @param args those of labctl
      */
     void record(LabOptions lab, Path file, List<String> args) throws IOException, InterruptedException {
+        var outageLimit = Optional.ofNullable(maxOutage).map(RecordOptions::parseOutageLimit);
         var target = target(lab);
+        var userCommand =
+                Optional.ofNullable(command).map(it -> UserCommand.of(it, commandLimit(), target, lab.session()));
 
         var script = faults.isEmpty() ? FaultScript.NONE : scripting.script(faults, lab);
         var err = lab.session().streams().err();
@@ -117,19 +137,31 @@ final class RecordOptions {
                 err.println("This run compacts the store, which deletes the old revisions of all keys.");
             }
             recorder.begin(plan);
-            new CheckRun(recorder, time, err::println)
-                    .run(
-                            target,
-                            script,
-                            new CheckRun.Options(
-                                    scripting.length(faults),
-                                    plan.recovery(),
-                                    scripting.force(),
-                                    isAnomalyPending::get));
+            var options = new CheckRun.Options(
+                    scripting.length(faults),
+                    plan.recovery(),
+                    scripting.force(),
+                    isAnomalyPending::get,
+                    userCommand,
+                    outageLimit);
+            new CheckRun(recorder, time, err::println).run(target, script, options);
         } catch (HistoryRecorder.StartException e) {
             Files.delete(file);
             throw new LabException(LabException.Kind.REFUSED, String.valueOf(e.getMessage()), e);
         }
+    }
+
+    private Duration commandLimit() {
+        return scripting.givenLength().orElse(COMMAND_TIMEOUT);
+    }
+
+    private static Duration parseOutageLimit(String text) {
+        var limit = OptionValues.duration("--max-outage", text);
+        if (limit.toMillis() < 500) {
+            throw OptionValues.invalid(
+                    "--max-outage %s: use 500ms or more, since a shorter wait is no outage".formatted(text));
+        }
+        return limit;
     }
 
     /** An anomaly is injected into the first member's client. */
@@ -146,6 +178,10 @@ final class RecordOptions {
         if (!endpoints.isEmpty() && !faults.isEmpty()) {
             throw OptionValues.invalid(
                     "--faults needs a lab: with --endpoints, break the cluster yourself while it is checked");
+        }
+        if (command != null && (command.isBlank() || !faults.isEmpty())) {
+            throw OptionValues.invalid(
+                    "--run needs a command, and excludes --faults: the command may run `labctl fault`");
         }
         if (prefix.matches("/*")) {
             throw OptionValues.invalid("--prefix: use a name that nobody else uses, such as my-check/");
@@ -164,17 +200,17 @@ final class RecordOptions {
         var title = "%s; faults: %s%s."
                 .formatted(
                         target.title(), script.name(), anomaly == null ? "" : HistoryLine.Begin.ANOMALY_MARK + anomaly);
-        var command = new ArrayList<>(List.of("labctl"));
-        command.addAll(args);
+        var words = new ArrayList<>(List.of("labctl"));
+        words.addAll(args);
         if (args.stream().noneMatch(it -> it.matches("--seed(=.*)?"))) {
-            command.add("--seed=" + scripting.seed());
+            words.add("--seed=" + scripting.seed());
         }
         return new RecordingPlan.Origin(
                 title,
                 target.lab().isEmpty(),
                 Instant.now().truncatedTo(ChronoUnit.SECONDS),
                 scripting.seed(),
-                UserShell.current().join(command),
+                UserShell.current().join(words),
                 "labctl " + LabctlVersion.get());
     }
 
@@ -188,7 +224,7 @@ final class RecordOptions {
                 origin,
                 origin.external() && !allowDestructive ? harmless(wanted, notice) : wanted,
                 clients,
-                scripting.length(faults).orElse(script.length()),
+                command == null ? scripting.length(faults).orElse(script.length()) : commandLimit(),
                 recovery == null ? target.recovery() : OptionValues.duration("--recovery", recovery));
     }
 

@@ -45,9 +45,14 @@ final class ScriptOptions {
 
     /** The time limit; empty to run the named script to its end. */
     Optional<Duration> length(String name) {
+        boolean isEndless = name.isEmpty() || name.equals(RandomScript.NAME);
+        return givenLength().or(() -> isEndless ? Optional.of(DEFAULT_DURATION) : Optional.empty());
+    }
+
+    /** The value of {@code --for}. */
+    Optional<Duration> givenLength() {
         if (length == null) {
-            boolean isEndless = name.isEmpty() || name.equals(RandomScript.NAME);
-            return isEndless ? Optional.of(DEFAULT_DURATION) : Optional.empty();
+            return Optional.empty();
         }
         var given = OptionValues.duration("--for", length);
         if (given.toSeconds() < 1 || given.compareTo(Duration.ofDays(1)) > 0) {

@@ -125,14 +125,16 @@ public final class DoctorCommand implements Callable<Integer> {
             String what,
             String cure,
             @JsonInclude(JsonInclude.Include.NON_EMPTY) String cause,
-            @JsonInclude(JsonInclude.Include.NON_EMPTY) String node) {
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) String node,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> details) {
         static FindingJson of(Diagnostic diagnostic) {
             return new FindingJson(
                     diagnostic.level().toString(),
                     diagnostic.what(),
                     diagnostic.fix(),
                     diagnostic.cause(),
-                    diagnostic.node());
+                    diagnostic.node(),
+                    diagnostic.details());
         }
     }
 

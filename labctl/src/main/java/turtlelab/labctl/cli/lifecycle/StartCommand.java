@@ -9,6 +9,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.labctl.cli.support.LabOptions;
+import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.cli.support.ToolOffer;
 import turtlelab.labctl.lab.LabSpec;
 import turtlelab.labctl.lab.LiveLab;
@@ -38,6 +39,12 @@ public final class StartCommand extends NodeLifecycleCommand {
                     + " as `etcdutl snapshot restore` creates it. The old data is kept.")
     private @Nullable Path dataFrom;
 
+    @Option(
+            names = "--from-wal",
+            description = "Let etcd build the database of the named nodes again from their WAL,"
+                    + " if that has their whole history. The old database is kept.")
+    private boolean fromWal;
+
     public StartCommand() {
         super("Started nodes keep running: `labctl start` continues, `labctl status` shows them.");
     }
@@ -49,7 +56,11 @@ public final class StartCommand extends NodeLifecycleCommand {
 
     @Override
     void act(LiveLab lab, List<NodeSpec> nodes, ProgressReporter progress, Duration limit) throws InterruptedException {
-        var mode = forceNewCluster ? StartOptions.Mode.FORCE_NEW_CLUSTER : StartOptions.Mode.NORMAL;
+        if (fromWal && (forceNewCluster || dataFrom != null)) {
+            throw OptionValues.invalid("--from-wal excludes --force-new-cluster and --data-from");
+        }
+        var usual = fromWal ? StartOptions.Mode.FROM_WAL : StartOptions.Mode.NORMAL;
+        var mode = forceNewCluster ? StartOptions.Mode.FORCE_NEW_CLUSTER : usual;
         var data = Optional.ofNullable(dataFrom).map(session().folder()::resolve);
         new LabProvider(lab, progress, limit).start(nodes, new StartOptions(mode, data));
         print("endpoints: " + lab.endpoints());

@@ -19,6 +19,7 @@ import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.diagnosis.Cause;
 import turtlelab.labctl.lab.diagnosis.LabDiagnosis;
+import turtlelab.labctl.lab.diagnosis.RepairStep;
 import turtlelab.labctl.lab.status.ClusterSplit;
 import turtlelab.labctl.lab.status.EffectiveSettings;
 import turtlelab.labctl.lab.status.LabStatus;
@@ -55,7 +56,9 @@ public final class StatusPrinter {
     private StatusPrinter() {}
 
     /** A row for each of these nodes and for each member that is no node, then what does not fit into a row. */
-    public static List<String> table(LabStatus probe, LabDiagnosis diagnosis, List<NodeSpec> nodes, Terminal terminal) {
+    public static List<String> table(
+            LabStatus snapshot, LabDiagnosis diagnosis, List<NodeSpec> nodes, Terminal terminal) {
+        var probe = diagnosis.status().orElse(snapshot);
         var table = new TerminalTable("NAME", "ID", "ROLE", "TERM", "COMMIT", "APPLIED", "HEALTH", "PID", "RSS");
         var reports = nodes.stream().map(probe::report).toList();
         reports.forEach(report -> table.row(cells(report, probe)));
@@ -68,9 +71,11 @@ public final class StatusPrinter {
         for (var finding : diagnosis.findings()) {
             boolean isShown = finding.node().map(nodes::contains).orElse(true);
             if (isShown
-                    && (finding.isProblem() || finding.cause() == Cause.REMOVED)
+                    && (finding.isProblem()
+                            || finding.cause() == Cause.REMOVED
+                            || !finding.details().isEmpty())
                     && !lines.contains(finding.describe())) {
-                lines.add(finding.describe());
+                lines.addAll(finding.describeInFull());
             }
         }
         return lines;
@@ -83,8 +88,9 @@ public final class StatusPrinter {
 
     /** The lines with the next steps of the repair; empty if there is nothing to repair. */
     public static String fix(LabStatus probe, LabDiagnosis diagnosis) {
-        var full =
-                probe.reports().stream().anyMatch(NodeReport::isFull) ? "The database is full, so writes fail.\n" : "";
+        var full = probe.reports().stream().anyMatch(NodeReport::isFull)
+                ? "The NOSPACE alarm is raised, so writes fail.\n"
+                : "";
         return diagnosis.plan().isEmpty() ? "" : full + "fix: " + diagnosis.fix() + "\n";
     }
 
@@ -153,12 +159,13 @@ public final class StatusPrinter {
     }
 
     /** One object per node; what is not known is left out. */
-    public static String json(LiveLab lab, LabStatus probe, List<NodeSpec> shown) {
+    public static String json(LiveLab lab, LabStatus snapshot, List<NodeSpec> shown) {
+        var diagnosis = diagnose(lab, snapshot);
+        var probe = diagnosis.status().orElse(snapshot);
         var nodes = JsonNodeFactory.instance.arrayNode();
         var faults = LabProvider.of(lab).activeFaults();
         var clockSpeed = lab.faultDaemon().pace();
         var settings = EffectiveSettings.of(lab, probe).byNode();
-        var diagnosis = diagnose(lab, probe);
         for (var node : shown) {
             var report = probe.report(node);
             var json = nodes.addObject();
@@ -236,12 +243,16 @@ public final class StatusPrinter {
             var cause = causes.addObject().put("cause", finding.cause().id());
             finding.node().ifPresent(it -> cause.put("node", it.name()));
             cause.put("evidence", finding.evidence());
+            finding.details().forEach(it -> cause.withArray("details").add(it));
         }
         var plan = json.putArray("plan");
-        for (var step : diagnosis.plan()) {
-            var entry = plan.addObject().put("action", step.action().id());
-            step.command().forEach(entry.putArray("command")::add);
-            entry.put("text", step.describe()).put("loss", step.loss().id());
-        }
+        diagnosis.plan().forEach(it -> fillStep(plan.addObject(), it));
+    }
+
+    private static void fillStep(ObjectNode entry, RepairStep step) {
+        entry.put("action", step.action().id());
+        step.command().forEach(entry.putArray("command")::add);
+        entry.put("text", step.describe()).put("loss", step.loss().id());
+        step.choices().forEach(it -> fillStep(entry.withArray("choices").addObject(), it));
     }
 }

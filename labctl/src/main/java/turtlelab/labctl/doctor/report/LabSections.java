@@ -9,6 +9,7 @@ import turtlelab.drivers.machine.MachineDiagnosis;
 import turtlelab.drivers.machine.MachineDriver;
 import turtlelab.labctl.doctor.Doctor;
 import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lab.preflight.Diagnostic;
 
 /** The sections of a report about a lab that could be opened, whether or not it exists yet. */
 record LabSections(LiveLab lab, Map<String, String> environment) {
@@ -45,7 +46,10 @@ record LabSections(LiveLab lab, Map<String, String> environment) {
     ReportSection findings() {
         return new ReportSection("Findings", section -> {
             for (var check : new Doctor(lab, environment).checks()) {
-                section.attempt(() -> Doctor.format(check.get()).forEach(section::add));
+                section.attempt(() -> Doctor.format(check.get().stream()
+                                .map(Diagnostic::withoutDetails)
+                                .toList())
+                        .forEach(section::add));
             }
         });
     }

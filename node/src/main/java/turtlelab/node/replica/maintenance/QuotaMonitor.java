@@ -6,6 +6,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import turtlelab.common.text.LogPhrases;
 import turtlelab.node.base.HeapTotal;
 import turtlelab.node.base.MemberId;
 import turtlelab.node.replica.Outcome;
@@ -136,7 +137,8 @@ public final class QuotaMonitor {
             LOG.warn(
                     "no space: the {} keys in the history use {} MB of heap, leases {} MB and v2 keys {} MB"
                             + " (limit {} together), and long keys {} MB off-heap (limit {}); delete or revoke some,"
-                            + " compact and disarm the alarm, or give this member a larger heap (TURTLED_HEAP)",
+                            + " compact and disarm the alarm, or "
+                            + LogPhrases.LARGER_HEAP,
                     replica.view().kv().keys(),
                     memory.index().heapBytes() >> 20,
                     memory.leaseBytes() >> 20,
@@ -147,7 +149,8 @@ public final class QuotaMonitor {
         } else if (heap.isExhausted()) {
             LOG.warn(
                     "no space: the data uses {} MB of heap, and connections, streams and watches use the rest;"
-                            + " close some and disarm the alarm, or give this member a larger heap (TURTLED_HEAP)",
+                            + " close some and disarm the alarm, or "
+                            + LogPhrases.LARGER_HEAP,
                     memory.data().heapBytes() >> 20);
         } else {
             LOG.warn(

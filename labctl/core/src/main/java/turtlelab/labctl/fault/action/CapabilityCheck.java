@@ -20,12 +20,12 @@ final class CapabilityCheck {
         }
     }
 
-    static void requireTraceable(LiveLab lab, NodeSpec node) {
+    static void requireStartedByLab(LiveLab lab, NodeSpec node, String verb) {
         if (lab.hasLocalFiles(node)
                 && EndpointOwner.of(lab, node) instanceof EndpointOwner.StartedByHand(var process)) {
-            throw LabException.refused(("%s was started by hand, so labctl does not trace it:"
+            throw LabException.refused(("%s was started by hand, so labctl does not %s it:"
                             + " end its process, %d, and run `labctl start`")
-                    .formatted(node.name(), process.pid()));
+                    .formatted(node.name(), verb, process.pid()));
         }
     }
 

@@ -29,9 +29,12 @@ public final class FaultActions {
     /** The fault daemon attaches strace only to an etcd that labctl has started. */
     public static final FaultAction CHECK_TRACEABLE = (lab, nodes, _) -> {
         if (lab.spec().engine() == Engine.ETCD) {
-            nodes.forEach(node -> CapabilityCheck.requireTraceable(lab, node));
+            nodes.forEach(node -> CapabilityCheck.requireStartedByLab(lab, node, "trace"));
         }
     };
+
+    public static final FaultAction CHECK_STARTED_BY_LAB =
+            (lab, nodes, _) -> nodes.forEach(node -> CapabilityCheck.requireStartedByLab(lab, node, "limit"));
 
     public static final FaultAction PAUSE = (lab, nodes, _) -> {
         for (var node : nodes) {

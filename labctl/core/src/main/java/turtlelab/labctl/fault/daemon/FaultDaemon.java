@@ -26,6 +26,7 @@ import turtlelab.labctl.fault.model.EffectiveFaults;
 import turtlelab.labctl.fault.relay.MessageHoldQueue;
 import turtlelab.labctl.fault.relay.TrafficObserver;
 import turtlelab.labctl.fault.traffic.TrafficRecorder;
+import turtlelab.labctl.lab.FaultDaemonProcess;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.render.ProgressReporter;
@@ -64,6 +65,7 @@ public final class FaultDaemon {
                 List.of(
                         new NodeUpdater<>(new NftablesFirewall(), inherited),
                         new NodeUpdater<>(new NetemShaper(), inherited),
+                        new NodeUpdater<>(new MemoryLimitInjector(), inherited),
                         new NodeUpdater<>(new NodeFaultClient(), inherited)),
                 Clock.SYSTEM);
         relayManager = new RelayManager(nodes.processes(), holdQueue);

@@ -1,9 +1,12 @@
 package turtlelab.labctl.fault.model;
 
+import java.time.Duration;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -17,6 +20,9 @@ import turtlelab.labctl.fault.relay.RelayLink;
  * so faults compose.
  */
 public record EffectiveFaults(List<Fault> faults, long now) {
+
+    /** etcdctl gives up on a write after this long, so a voter whose sync takes longer is of no use to it. */
+    private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(5);
 
     public EffectiveFaults {
         faults = faults.stream().filter(it -> !it.isExpiredAt(now)).toList();
@@ -69,6 +75,14 @@ public record EffectiveFaults(List<Fault> faults, long now) {
                 .orElse(0);
     }
 
+    /** The lowest of the node's memory limits, in bytes. */
+    public Optional<Long> memoryLimit(String node) {
+        return of(FaultKind.MEMORY_LIMIT)
+                .filter(it -> it.nodes().contains(node))
+                .map(it -> (long) it.dose().amount())
+                .min(Comparator.naturalOrder());
+    }
+
     /** Whether the fault cuts its links, always or periodically. */
     public boolean cutsLinks(Fault fault) {
         return fault.kind().isLinkFault()
@@ -82,6 +96,7 @@ public record EffectiveFaults(List<Fault> faults, long now) {
         var down = nodes(kind -> kind.isFatal() || kind == FaultKind.PAUSE);
         var available = running.stream()
                 .filter(it -> !down.contains(it) && throttleRatio(it) < 1)
+                .filter(it -> nodeFaults(it).syncMillis() < WRITE_TIMEOUT.toMillis())
                 .toList();
         var cut = faults.stream()
                 .filter(this::cutsLinks)

@@ -51,6 +51,7 @@ final class FaultDefinition {
             case RELAY -> FaultRequirement.RELAY;
             case TERMINATE -> FaultRequirement.KILL;
             case SUSPEND -> FaultRequirement.PAUSE;
+            case LIMIT -> FaultRequirement.PRLIMIT;
             case DISK_OR_CLOCK -> FaultRequirement.TURTLED;
             case DAMAGE, API -> FaultRequirement.NONE;
             case DNS -> FaultRequirement.NAME_SERVER;

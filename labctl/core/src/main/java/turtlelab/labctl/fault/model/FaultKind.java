@@ -48,6 +48,10 @@ public enum FaultKind {
             .in(FaultUnit.SHARE)
             .labelled("cpu-throttle")
             .with(Trait.MAINTAINED)),
+    MEMORY_LIMIT(define(Effect.LIMIT, "NODES 200M", "it gets no more memory than this")
+            .in(FaultUnit.SIZE)
+            .with(Trait.FATAL, Trait.MAINTAINED)
+            .injectedBy(FaultActions.CHECK_STARTED_BY_LAB)),
     DISK_FULL(define(Effect.DISK_OR_CLOCK, "NODES", "every write fails")
             .needing(FaultRequirement.TURTLED_OR_STRACE)
             .injectedBy(FaultActions.CHECK_TRACEABLE)
@@ -119,6 +123,8 @@ public enum FaultKind {
         RELAY,
         TERMINATE,
         SUSPEND,
+        /** By a resource limit of the process. */
+        LIMIT,
         /** By turtled's lab control socket, or for etcd's disk by strace. */
         DISK_OR_CLOCK,
         DAMAGE,

@@ -4,6 +4,7 @@ import java.util.function.Predicate;
 import turtlelab.drivers.api.DriverCapability;
 import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lab.MemoryLimiter;
 import turtlelab.labctl.lab.TracingHost;
 
 /** What a lab must offer for a fault: the test, and the same in words. */
@@ -26,6 +27,9 @@ public enum FaultRequirement {
     TURTLED_OR_VAGRANT(
             "the engine turtled, or etcd on machines (the driver vagrant)",
             lab -> TURTLED.isMetBy(lab) || lab.engine().isEtcdOnMachines()),
+    PRLIMIT(
+            "machines, or the drivers local and netns on Linux with prlimit (of the package util-linux)",
+            MemoryLimiter::isPossibleIn),
     LOCAL_FILES(
             "the drivers local, netns and docker",
             lab -> lab.spec().nodes().stream().allMatch(lab::hasLocalFiles)),

@@ -1,5 +1,6 @@
 package turtlelab.labctl.fault.model;
 
+import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -16,6 +17,8 @@ enum FaultUnit {
     OFFSET(-1e12, 1e12, "a time such as +10m or -2h"),
     SHARE(0.001, 1, "a share from 0.1% to 100%"),
     DRIFT(-0.9, 9, "a share from -90% to +900%"),
+    /** In bytes. */
+    SIZE(1 << 20, 1e12, "a size such as 200M or 1G, at least 1M"),
     /** In bytes per second. */
     RATE(100, 1e10, "bytes per second, such as 500, 64k or 2m");
 
@@ -44,8 +47,8 @@ enum FaultUnit {
             case NONE -> Optional.of(0.0);
             case TIME, LENGTH, OFFSET -> GoDuration.parse(text).map(it -> (double) it.toMillis());
             case SHARE, DRIFT -> match(PERCENT, text).map(it -> Double.parseDouble(it.group(1)) / 100);
-            case RATE ->
-                match(BYTES, text)
+            case SIZE, RATE ->
+                match(BYTES, text.toLowerCase(Locale.ROOT))
                         .map(it -> Double.parseDouble(it.group(1)) * Math.pow(1024, " kmg".indexOf(it.group(2))));
         };
     }

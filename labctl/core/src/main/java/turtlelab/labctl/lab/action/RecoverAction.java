@@ -16,7 +16,9 @@ import turtlelab.drivers.machine.MachineDriver;
 import turtlelab.labctl.lab.BootstrapConfig;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.NodeData;
+import turtlelab.labctl.lab.RecoveryRecord;
 import turtlelab.labctl.lab.RecoverySource;
+import turtlelab.labctl.lab.diagnosis.ClusterRecord;
 import turtlelab.labctl.render.ProgressReporter;
 
 /**
@@ -25,14 +27,9 @@ import turtlelab.labctl.render.ProgressReporter;
  */
 public record RecoverAction(LiveLab lab, ProgressReporter progress, Duration timeout) {
 
-    private static final String STAGE = "recovery";
-    private static final String SETTING_ASIDE = "setting-aside";
-    private static final String INSTALLING = "installing";
-    private static final String DONE = "done";
-
     /** Throws a {@link LabException} after an interruption, since a node without its new data would start empty. */
     static void requireFinished(LiveLab lab) {
-        if (!lab.folder().saved(STAGE).orElse(DONE).equals(DONE)) {
+        if (new RecoveryRecord(lab.folder()).isUnfinished()) {
             throw LabException.refused("a restore was interrupted: repeat `labctl restart` with its --from or --empty");
         }
     }
@@ -41,6 +38,9 @@ public record RecoverAction(LiveLab lab, ProgressReporter progress, Duration tim
         var nodes = lab.spec().nodes();
         lab.faultDaemon().requireFullSpeed("the new cluster would not start in time");
         new RejoinCheck(lab).checkNodes(nodes);
+        if (!record().isInstalling()) {
+            new NodeReset(lab, progress).warnOfDeletedCopies(nodes);
+        }
         var staging = lab.folder().path().resolve("restoring.d");
         FileTree.remove(staging);
         try {
@@ -55,6 +55,7 @@ public record RecoverAction(LiveLab lab, ProgressReporter progress, Duration tim
             if (snapshot.isPresent()) {
                 restore.stage(snapshot.get(), cluster, staging);
             }
+            record().recordSource(source);
             clearData(nodes);
             for (var node : nodes) {
                 lab.settings(node)
@@ -65,7 +66,8 @@ public record RecoverAction(LiveLab lab, ProgressReporter progress, Duration tim
             if (snapshot.isPresent()) {
                 install(nodes, staging);
             }
-            lab.folder().save(STAGE, DONE);
+            new ClusterRecord(lab).forget();
+            record().recordDone();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } finally {
@@ -75,17 +77,17 @@ public record RecoverAction(LiveLab lab, ProgressReporter progress, Duration tim
 
     /** What an interrupted attempt has installed must not displace the old data. */
     private void clearData(List<NodeSpec> nodes) {
-        if (wasInstalling()) {
+        if (record().isInstalling()) {
             nodes.forEach(it -> NodeData.of(lab, it).delete());
             return;
         }
-        lab.folder().save(STAGE, SETTING_ASIDE);
+        record().recordSettingAside();
         nodes.forEach(new NodeReset(lab, progress)::setDataAside);
-        lab.folder().save(STAGE, INSTALLING);
+        record().recordInstalling();
     }
 
-    private boolean wasInstalling() {
-        return lab.folder().saved(STAGE).equals(Optional.of(INSTALLING));
+    private RecoveryRecord record() {
+        return new RecoveryRecord(lab.folder());
     }
 
     private Optional<SnapshotTool> open(RecoverySource source, Path staging) throws InterruptedException, IOException {
@@ -106,7 +108,7 @@ public record RecoverAction(LiveLab lab, ProgressReporter progress, Duration tim
     /** After an interruption, the database is among the old data. */
     private Path copyDatabase(NodeSpec node, Path staging) throws InterruptedException, IOException {
         var current = NodeData.of(lab, node);
-        var data = current.hasDatabase() && !wasInstalling() ? current : current.in(current.oldCopy());
+        var data = current.hasDatabase() && !record().isInstalling() ? current : current.in(current.oldCopy());
         if (!data.hasDatabase()) {
             throw LabException.invalid("--from: %s has no database at %s: name another node, or a snapshot"
                     .formatted(node.name(), current.database()));

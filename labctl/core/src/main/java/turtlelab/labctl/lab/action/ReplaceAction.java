@@ -70,6 +70,7 @@ public final class ReplaceAction {
         if (!before.isOutside(contact)) {
             rejoinCheck.checkCluster(nodes, before);
         }
+        new NodeReset(lab, progress).warnOfDeletedCopies(nodes, before);
         remove(before, first);
         removeMembers(nodes.subList(1, nodes.size()));
         for (var node : nodes) {

@@ -16,6 +16,7 @@ import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.machine.MachineDriver;
 import turtlelab.labctl.lab.EndpointOwner;
 import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lab.diagnosis.ClusterRecord;
 import turtlelab.labctl.lab.preflight.LabPreflight;
 import turtlelab.labctl.render.ProgressReporter;
 
@@ -65,6 +66,9 @@ public final class StartAction {
         if (lab.faultDaemon().hasDied()) {
             lab.faultDaemon().ensureRunning();
         }
+        if (found.isEmpty()) {
+            warnOfEmptyCluster(nodes);
+        }
         launchAll(nodes, found);
         if (new QuorumCheck(lab, progress).isWorthWaiting(nodes, running(nodes, found))) {
             new HealthWaiter(lab, progress, timeout).await(nodes);
@@ -81,6 +85,16 @@ public final class StartAction {
                 && lab.folder().saved(SETTINGS_APPLIED).isEmpty()) {
             lab.reconfigure(lab.spec());
             lab.folder().save(SETTINGS_APPLIED, "yes");
+        }
+    }
+
+    /** Nodes without data found a new cluster, and nothing in it would show that there was another. */
+    private void warnOfEmptyCluster(List<NodeSpec> nodes) {
+        if (new ClusterRecord(lab).hasRun() && lab.spec().nodes().stream().noneMatch(lab::hasWal)) {
+            progress.note(("warning: this lab has run before, but no node has its data now (there is no WAL in %s),"
+                            + " so a new cluster without keys begins. If the data is only elsewhere,"
+                            + " run `labctl stop`, and put it in the place of the new directories")
+                    .formatted(lab.placement(nodes.getFirst()).wal()));
         }
     }
 

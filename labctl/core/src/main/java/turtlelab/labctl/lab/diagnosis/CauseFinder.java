@@ -22,7 +22,15 @@ final class CauseFinder {
 
     static List<Finding> find(Evidence evidence) {
         var status = evidence.status();
+        if (evidence.interruptedRestore().isPresent()) { // until it is finished, no node's data means anything
+            return List.of(Finding.of(Cause.RESTORE_INTERRUPTED, "a restore has not given all nodes their new data")
+                    .about(evidence.interruptedRestore().get()));
+        }
         var findings = new ArrayList<>(examineNodes(evidence));
+        if (!evidence.differences().isEmpty()) {
+            findings.add(Finding.of(Cause.DATA_DIVERGED, "a comparison of the members' keys shows:")
+                    .withDetails(evidence.differences()));
+        }
         // A certificate is checked against the node's address, which may itself be the mistake.
         var misplaced = findings.stream()
                 .filter(it -> it.cause() == Cause.SETTING && it.subjects().contains("listen-client-urls"))
@@ -43,7 +51,7 @@ final class CauseFinder {
         if (evidence.isRelayDown() && !status.isHealthy()) {
             findings.add(Finding.of(Cause.RELAY_DOWN, "the fault daemon, which relays the nodes' traffic, has died"));
         }
-        if (!status.voters().hasQuorum()) {
+        if (status.lacksQuorum()) {
             status.describeQuorum().ifPresent(it -> findings.add(Finding.of(Cause.NO_QUORUM, it)));
         }
         if (findings.isEmpty() && !status.isHealthy()) {
@@ -52,18 +60,21 @@ final class CauseFinder {
         evidence.conditions()
                 .faults()
                 .forEach(it -> findings.add(Finding.of(Cause.FAULT, it).asNote()));
-        for (var node : evidence.nodes()) {
-            if (node.fsyncTime().compareTo(SLOW_FSYNC) >= 0) {
-                var text = "its disk is slow: since its start, more than 1%% of its WAL fsyncs took over %d ms,"
-                        + " and etcd recommends less than 10 ms (%s)";
-                findings.add(Finding.of(
-                                Cause.SLOW_DISK,
-                                node.node(),
-                                text.formatted(node.fsyncTime().toMillis(), FsyncHistogram.METRIC))
-                        .asNote());
-            }
-        }
+        evidence.nodes().forEach(it -> examineDisk(it).ifPresent(findings::add));
         return findings;
+    }
+
+    private static Optional<Finding> examineDisk(NodeEvidence node) {
+        if (node.fsyncTime().compareTo(SLOW_FSYNC) < 0) {
+            return Optional.empty();
+        }
+        var text = "its disk has been slow: since its start, more than 1%% of its WAL fsyncs took over %d ms,"
+                + " and etcd recommends less than 10 ms (%s)";
+        return Optional.of(Finding.of(
+                        Cause.SLOW_DISK,
+                        node.node(),
+                        text.formatted(node.fsyncTime().toMillis(), FsyncHistogram.METRIC))
+                .asNote());
     }
 
     private static List<Finding> examineNodes(Evidence evidence) {

@@ -27,6 +27,20 @@ public record ClusterRecord(LiveLab lab) {
         }
     }
 
+    /** Whether the lab's nodes have formed a cluster, whose data they should therefore have. */
+    public boolean hasRun() {
+        return findId().isPresent();
+    }
+
+    /** Forgets the cluster, when its nodes are about to begin a new one on purpose. */
+    public void forget() {
+        lab.folder().save(CLUSTER_ID, "");
+    }
+
+    private Optional<String> findId() {
+        return lab.folder().saved(CLUSTER_ID).filter(it -> !it.isEmpty());
+    }
+
     /**
      * Whether the leader's cluster is another than the last one that had all nodes, and lacks at least half of them.
      */
@@ -34,7 +48,7 @@ public record ClusterRecord(LiveLab lab) {
         long members = status.reports().stream()
                 .filter(it -> status.member(it.node()).isPresent())
                 .count();
-        var known = lab.folder().saved(CLUSTER_ID);
+        var known = findId();
         return 2 * members <= status.reports().size()
                 && known.isPresent()
                 && fetchId(status).filter(it -> !it.equals(known.get())).isPresent();

@@ -26,7 +26,7 @@ final class DatabaseReader {
 
     static DatabaseState read(NodeData data) {
         if (!data.hasDatabase()) {
-            return new DatabaseState.Absent();
+            return data.findInaccessible().isPresent() ? new DatabaseState.Unchecked() : new DatabaseState.Absent();
         }
         var turtled = data.lab().programs().findTurtled();
         // turtled also refuses a storage format that it does not know.

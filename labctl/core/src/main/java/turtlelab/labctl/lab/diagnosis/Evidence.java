@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import turtlelab.common.client.NodeStatus;
 import turtlelab.common.quorum.Voters;
 import turtlelab.drivers.api.NodeSpec;
@@ -19,6 +20,9 @@ import turtlelab.labctl.lab.status.MemberReport;
  * @param hashesAgree whether all members are known to have the same keys
  * @param divergedReplacement a node that has differed from the older members since it was replaced
  * @param isNewMinority whether the member list is that of a new cluster, which most nodes were never part of
+ * @param hasRun whether the lab remembers that its nodes have formed a cluster
+ * @param interruptedRestore the arguments of a {@code labctl restart} that has moved data and has not finished
+ * @param differences a line for each key in which the members differ, if no majority of them agrees
  * @param next the node that {@code labctl add} would create, if a member waits at its address
  */
 record Evidence(
@@ -30,6 +34,9 @@ record Evidence(
         boolean hashesAgree,
         Optional<NodeSpec> divergedReplacement,
         boolean isNewMinority,
+        boolean hasRun,
+        Optional<List<String>> interruptedRestore,
+        List<String> differences,
         Optional<NextNode> next) {
 
     /**
@@ -73,6 +80,25 @@ record Evidence(
                         it.node().isPresent() ? !excluded.contains(it.node().get()) : status.runs(it))
                 .count();
         return left >= status.voters().quorum();
+    }
+
+    /** Whether every node that responds has told the size of its database, and all of them pass this test. */
+    boolean doAllDatabases(Predicate<DatabaseUsage> test) {
+        var responding = nodes.stream()
+                .filter(it -> status.report(it.node()).status().isPresent())
+                .toList();
+        return responding.stream()
+                .allMatch(it ->
+                        !it.log().run().lacksHeap() && it.usage().filter(test).isPresent());
+    }
+
+    /** A sentence, with its leading full stop, if moving the data of these nodes aside deletes an earlier copy. */
+    String describeDisplacedCopies(Collection<NodeSpec> moved) {
+        var names = nodes.stream()
+                .filter(it -> moved.contains(it.node()) && it.data().displacesOldCopy())
+                .map(it -> it.node().name())
+                .toList();
+        return names.isEmpty() ? "" : ". That deletes the copy that was kept earlier on " + String.join(", ", names);
     }
 
     /** Whether another node runs under this one's member ID. */

@@ -4,15 +4,20 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import turtlelab.common.base.InParallel;
 import turtlelab.drivers.api.NodeSpec;
+import turtlelab.drivers.exec.NodePath;
+import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.LabCertificates;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.NodeData;
 import turtlelab.labctl.lab.NodeNumbering;
 import turtlelab.labctl.lab.NodeUrls;
+import turtlelab.labctl.lab.RecoveryRecord;
 import turtlelab.labctl.lab.SettingEdit;
 import turtlelab.labctl.lab.SharedLoopback;
+import turtlelab.labctl.lab.SignalRecord;
 import turtlelab.labctl.lab.preflight.AddressCheck;
 import turtlelab.labctl.lab.preflight.Diagnostic;
 import turtlelab.labctl.lab.status.ClusterProbe;
@@ -21,12 +26,17 @@ import turtlelab.labctl.lab.status.ExitError;
 import turtlelab.labctl.lab.status.HashComparison;
 import turtlelab.labctl.lab.status.LabStatus;
 import turtlelab.labctl.lab.status.LostCommitProbe;
+import turtlelab.labctl.lab.status.NodeLogProbe;
 import turtlelab.labctl.lab.status.NodeReport;
 import turtlelab.labctl.lab.status.PortProbe;
 import turtlelab.labctl.lab.status.Symptom;
 
 /** A collector of what a snapshot does not show. It changes nothing in the lab, and writes nothing to the Raft log. */
 record EvidenceCollector(LiveLab lab, LabConditions conditions) {
+
+    private static final List<String> METRICS = Stream.concat(
+                    Stream.of(FsyncHistogram.METRIC), DatabaseUsage.METRICS.stream())
+            .toList();
 
     Evidence collect(LabStatus snapshot) throws InterruptedException {
         var hashes =
@@ -40,15 +50,23 @@ record EvidenceCollector(LiveLab lab, LabConditions conditions) {
         boolean mayRestore = !status.voters().hasQuorum()
                 && !conditions.interferes()
                 && nodes.stream().noneMatch(it -> awaitsStart(it, status));
+        var disputed = status.reports().stream()
+                .filter(it -> it.symptom() == Symptom.DISPUTED)
+                .map(NodeReport::node)
+                .toList();
+        var recovery = new RecoveryRecord(lab.folder());
         return new Evidence(
                 status,
-                InParallel.map(nodes, it -> needsDatabase(it, status, mayRestore) ? withDatabase(it) : it),
+                InParallel.map(nodes, it -> needsDatabase(it, status, mayRestore) ? withContents(it, mayRestore) : it),
                 inspectCertificates(status),
                 conditions,
                 status.hasRunningNode() && lab.faultDaemon().hasDied(),
                 hashes.showsAgreement(status),
                 new ClusterRecord(lab).findDiverged(status),
                 new ClusterRecord(lab).isNewMinority(status),
+                new ClusterRecord(lab).hasRun(),
+                recovery.isUnfinished() ? Optional.of(recovery.readArguments()) : Optional.empty(),
+                KeyComparison.fetch(lab, disputed, hashes),
                 findNextNode(status));
     }
 
@@ -57,9 +75,12 @@ record EvidenceCollector(LiveLab lab, LabConditions conditions) {
                 node,
                 List.of(),
                 Optional.empty(),
-                new NodeEvidence.Network("", new NodeUrls("", ""), List.of(), Optional.empty()),
-                new NodeEvidence.Data("", false, new DatabaseState.Unchecked(), Optional.empty()),
-                Duration.ZERO);
+                new NodeEvidence.Network("", new NodeUrls("", ""), List.of(), false, Optional.empty()),
+                new NodeEvidence.Data(
+                        "", false, new DatabaseState.Unchecked(), Optional.empty(), Optional.empty(), false, false),
+                NodeEvidence.Log.UNREAD,
+                Duration.ZERO,
+                Optional.empty());
     }
 
     private NodeEvidence collect(NodeReport report, LabStatus status) {
@@ -76,17 +97,35 @@ record EvidenceCollector(LiveLab lab, LabConditions conditions) {
                 lab.endpoint(node),
                 lab.urls(node),
                 conditions.interferes() ? List.of() : findClosedPorts(report, status, failure.isPresent() || !hasWal),
+                !conditions.interferes() && runs && lab.process(node).isPresent(),
                 checksAddresses ? findTakenAddress(node) : Optional.empty());
         var metrics = report.status()
-                .flatMap(_ -> lab.client(node).metrics(FsyncHistogram.METRIC).toOptional());
+                .flatMap(_ -> lab.client(node).metrics(METRICS).toOptional())
+                .orElse("");
         return new NodeEvidence(
                 node,
                 edits,
                 failure,
                 network,
                 new NodeEvidence.Data(
-                        data.wal().toString(), hasWal, new DatabaseState.Unchecked(), findLeftBehind(data)),
-                FsyncHistogram.findExceededBound(metrics.orElse("")));
+                        data.wal().toString(),
+                        hasWal,
+                        new DatabaseState.Unchecked(),
+                        findLeftBehind(data),
+                        runs ? Optional.empty() : data.findInaccessible(),
+                        false,
+                        data.wouldDisplaceOldCopy()),
+                report.isHealthy() ? NodeEvidence.Log.UNREAD : readLog(node),
+                FsyncHistogram.findExceededBound(metrics),
+                DatabaseUsage.parse(metrics, lab.spec().engine()));
+    }
+
+    private NodeEvidence.Log readLog(NodeSpec node) {
+        var log = new NodeLogProbe(lab, node);
+        return new NodeEvidence.Log(
+                log.readLastRun(),
+                log.findFile().map(NodePath::toString),
+                new SignalRecord(lab.folder(), node).isLeftRunning());
     }
 
     /** The ports of a stopped node are bound for this, so only if it may need a replacement and is not just joining. */
@@ -110,8 +149,9 @@ record EvidenceCollector(LiveLab lab, LabConditions conditions) {
         if (rejection.isPresent()) {
             return Optional.of(new ExitError(ExitError.Kind.NOT_STARTED, rejection.get()));
         }
-        var logged = new ClusterProbe(lab).readExitError(node);
-        if (logged.isPresent() && !data.hasChangedSinceLastRun()) {
+        var log = new NodeLogProbe(lab, node);
+        var logged = log.readExitError();
+        if (logged.isPresent() && !data.hasChangedSinceLastRun(log.findFile())) {
             return logged;
         }
         return !edits.isEmpty() && lab.settings(node).hasFailedToStart()
@@ -149,16 +189,18 @@ record EvidenceCollector(LiveLab lab, LabConditions conditions) {
                 && (mayRestore || isUnexplained || node.data().leftBehind().isPresent());
     }
 
-    private NodeEvidence withDatabase(NodeEvidence node) {
-        var data = node.data();
-        var database = DatabaseReader.read(NodeData.of(lab, node.node()));
-        return new NodeEvidence(
-                node.node(),
-                node.edits(),
-                node.failure(),
-                node.network(),
-                new NodeEvidence.Data(data.wal(), data.hasWal(), database, data.leftBehind()),
-                node.fsyncTime());
+    /** The WAL is read only if the database is what keeps the node from starting, and the quorum depends on it. */
+    private NodeEvidence withContents(NodeEvidence node, boolean mayRestore) {
+        var data = NodeData.of(lab, node.node());
+        var database = DatabaseReader.read(data);
+        boolean lacksDatabase = database instanceof DatabaseState.Absent
+                || database instanceof DatabaseState.Unreadable
+                || node.failure().filter(ExitError::isOfDatabase).isPresent();
+        boolean canReplayWal = mayRestore
+                && lacksDatabase
+                && lab.spec().engine() == Engine.ETCD
+                && EtcdWalReader.findGap(data).isEmpty();
+        return node.with(node.data().withContents(database, canReplayWal));
     }
 
     private List<Evidence.Certificate> inspectCertificates(LabStatus status) {

@@ -2,6 +2,7 @@ package turtlelab.labctl.lab.diagnosis;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.lab.LiveLab;
@@ -13,9 +14,11 @@ import turtlelab.labctl.lab.status.LabStatus;
  *
  * @param plan the next steps, to be taken in their order; empty if there is nothing to do
  * @param checks the checks beyond the snapshot that have passed, or could not be made
+ * @param status the snapshot as the further evidence has corrected it, such as by the members' hashes
  */
-public record LabDiagnosis(List<Finding> findings, List<RepairStep> plan, List<Diagnostic> checks) {
-    public static final LabDiagnosis NONE = new LabDiagnosis(List.of(), List.of(), List.of());
+public record LabDiagnosis(
+        List<Finding> findings, List<RepairStep> plan, List<Diagnostic> checks, Optional<LabStatus> status) {
+    public static final LabDiagnosis NONE = new LabDiagnosis(List.of(), List.of(), List.of(), Optional.empty());
 
     /** Gathers the evidence that the snapshot lacks, and diagnoses the lab. */
     public static LabDiagnosis of(LiveLab lab, LabStatus status, LabConditions conditions) {
@@ -36,7 +39,7 @@ public record LabDiagnosis(List<Finding> findings, List<RepairStep> plan, List<D
         var findings = CauseFinder.find(evidence);
         var checks = new ArrayList<Diagnostic>();
         if (!evidence.certificates().isEmpty() && findings.stream().noneMatch(it -> it.cause() == Cause.CERTIFICATE)) {
-            checks.add(Diagnostic.ok("all %d certificates are valid"
+            checks.add(Diagnostic.ok("all %d certificates are valid, and the nodes have the right keys and CA files"
                     .formatted(evidence.certificates().size())));
         }
         if (evidence.hashesAgree() && evidence.status().members().size() > 1) {
@@ -44,7 +47,8 @@ public record LabDiagnosis(List<Finding> findings, List<RepairStep> plan, List<D
         } else if (!evidence.hashesAgree() && evidence.status().isHealthy()) {
             checks.add(Diagnostic.note("the keys were not compared, since not all members gave a comparable hash", ""));
         }
-        return new LabDiagnosis(findings, new RepairPlanner(evidence, findings).plan(), checks);
+        return new LabDiagnosis(
+                findings, new RepairPlanner(evidence, findings).plan(), checks, Optional.of(evidence.status()));
     }
 
     /** Throws a {@link LabException} with cause and repair if the nodes do not form one cluster. */
@@ -59,10 +63,12 @@ public record LabDiagnosis(List<Finding> findings, List<RepairStep> plan, List<D
         return plan.stream().map(RepairStep::describe).collect(Collectors.joining("; then "));
     }
 
-    /** The text of an error: this headline, the findings and the fix. */
+    /** The text of an error: this headline, the findings and the fix. A disk that was once slow explains no error. */
     public String explain(String headline) {
-        var lines = new ArrayList<>(List.of(headline + (findings.isEmpty() ? "" : ":")));
-        findings.forEach(it -> lines.add("  " + it.describe()));
+        var shown =
+                findings.stream().filter(it -> it.cause() != Cause.SLOW_DISK).toList();
+        var lines = new ArrayList<>(List.of(headline + (shown.isEmpty() ? "" : ":")));
+        shown.forEach(it -> it.describeInFull().forEach(line -> lines.add("  " + line)));
         if (!plan.isEmpty()) {
             lines.add("fix: " + fix());
         }

@@ -1,19 +1,22 @@
 package turtlelab.labctl.lab.diagnosis;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import turtlelab.labctl.lab.NodeConf;
 import turtlelab.labctl.lab.SettingEdit;
 import turtlelab.labctl.lab.status.ExitError;
 import turtlelab.labctl.lab.status.LabStatus;
+import turtlelab.labctl.lab.status.LoggedError;
 import turtlelab.labctl.lab.status.MemberReport;
 import turtlelab.labctl.lab.status.NodeReport;
 import turtlelab.labctl.lab.status.Symptom;
 
 /** The rules that name the cause of one node's symptom. */
 final class NodeRules {
-    private static final long DEFAULT_QUOTA = 2L << 30;
+
+    private static final String UNEXPLAINED_STOP =
+            "labctl has not stopped it, and its log shows no shutdown and no error."
+                    + " That is how a SIGKILL looks, as from the OOM killer (`journalctl -k -g oom`), or a reboot.";
 
     private final Evidence evidence;
     private final LabStatus status;
@@ -71,7 +74,7 @@ final class NodeRules {
             return problem(Cause.NO_QUORUM, report.reason() + "; too few other voters can take part");
         }
         return settings.blame(settings.suspects(), report.reason())
-                .orElseGet(() -> unknown(report.reason(), List.of("a closed port", "too few running voters")));
+                .orElseGet(() -> new UnknownCause(evidence, node).ofCutOff());
     }
 
     /** A node that has changed both its name and its URL is not recognized in the member list. */
@@ -102,16 +105,32 @@ final class NodeRules {
         if (node.network().taken().isPresent()) {
             return explainTakenAddress();
         }
+        var error = node.failure().map(it -> it.describe() + "; ").orElse("");
+        var inaccessible = node.data().inaccessible();
+        if (inaccessible.isPresent()) {
+            var symptom = error + "this user may not read or write " + inaccessible.get();
+            return settings.blame(suspectDirectories(), symptom)
+                    .orElse(problem(Cause.DISK_ERROR, symptom).about(List.of(inaccessible.get())));
+        }
         boolean isHostAtFault =
                 node.failure().filter(it -> it.kind().isOfHost()).isPresent();
         if (!isHostAtFault && hasLostData()) {
-            var error = node.failure().map(it -> it.describe() + "; ").orElse("");
             return problem(
                     Cause.DATA_MISSING,
                     error + "it has been a member, but there is no WAL in "
                             + node.data().wal());
         }
-        return node.failure().map(this::explainFailure).orElse(note(Cause.STOPPED));
+        return node.failure().map(this::explainFailure).orElseGet(this::explainSilentStop);
+    }
+
+    /** A fault may end a node without a signal of labctl, as by powering its machine off. */
+    private Finding explainSilentStop() {
+        var conditions = evidence.conditions();
+        boolean isUnexplained = node.log().isLeftRunning()
+                && !node.log().run().hasStop()
+                && conditions.faults().isEmpty()
+                && !conditions.isIncident();
+        return isUnexplained ? note(Cause.STOPPED).withDetails(List.of(UNEXPLAINED_STOP)) : note(Cause.STOPPED);
     }
 
     /**
@@ -122,8 +141,10 @@ final class NodeRules {
             return false;
         }
         if (status.members().isEmpty()) {
-            return evidence.nodes().stream()
-                    .anyMatch(it -> it.data().hasWal() || it.data().database().revision() > 1);
+            return evidence.hasRun()
+                    || evidence.nodes().stream()
+                            .anyMatch(it ->
+                                    it.data().hasWal() || it.data().database().revision() > 1);
         }
         return status.member(node.node())
                 .map(it -> !it.member().clientUrls().isEmpty())
@@ -137,21 +158,54 @@ final class NodeRules {
                         .filter(it -> it.isNamedIn(error.message()))
                         .toList(),
                 symptom);
-        var directories = settings.suspects().stream()
-                .filter(node.editsOf(NodeConf.DIRECTORIES)::contains)
-                .toList();
         return switch (error.kind()) {
             case DISK_FULL -> problem(Cause.DISK_FULL, symptom);
             case OUT_OF_MEMORY -> problem(Cause.OUT_OF_MEMORY, symptom);
             case DISK_ERROR -> named.orElse(problem(Cause.DISK_ERROR, symptom));
+            case DENIED ->
+                named.orElse(
+                        hasBadCertificate() ? problem(Cause.CERTIFICATE, symptom) : problem(Cause.DISK_ERROR, symptom));
+            case FILE_LIMIT -> problem(Cause.FILE_LIMIT, symptom);
+            case LOCKED -> explainLock(symptom);
+            case ADDRESS_IN_USE ->
+                settings.blame(settings.suspectsEndingIn("_URLS"), symptom)
+                        .orElse(problem(Cause.ADDRESS_TAKEN, symptom));
+            case VERSION -> problem(Cause.VERSION, symptom);
+            case TLS -> named.orElseGet(() -> explainTlsError(symptom));
             case REMOVED -> problem(Cause.REMOVED, symptom);
             case SHORT_LOG ->
                 evidence.hasRunningCopy(node.node())
                         ? problem(Cause.STOPPED, symptom + "; a node on a copy of its data has answered in its place")
                         : problem(Cause.DATA_DAMAGED, symptom);
-            case DAMAGED_DATA -> settings.blame(directories, symptom).orElse(problem(Cause.DATA_DAMAGED, symptom));
+            case DAMAGED_DATA ->
+                settings.blame(suspectDirectories(), symptom).orElse(problem(Cause.DATA_DAMAGED, symptom));
             case OTHER, NOT_STARTED -> named.orElseGet(() -> explainOtherFailure(symptom));
         };
+    }
+
+    private List<SettingEdit> suspectDirectories() {
+        return settings.suspects().stream()
+                .filter(node.editsOf(NodeConf.DIRECTORIES)::contains)
+                .toList();
+    }
+
+    /** An edit may have given the node the directory of another. */
+    private Finding explainLock(String symptom) {
+        return settings.blame(
+                        node.data().leftBehind().isPresent() ? node.editsOf(NodeConf.DIRECTORIES) : List.of(), symptom)
+                .orElse(problem(Cause.DATA_LOCKED, symptom));
+    }
+
+    private Finding explainTlsError(String symptom) {
+        var finding = problem(Cause.CERTIFICATE, symptom);
+        if (hasBadCertificate()) {
+            return finding;
+        }
+        // A renewal installs all of the node's TLS files again, also those that are not inspected.
+        var renewed = evidence.certificates().isEmpty()
+                ? List.<String>of()
+                : List.of(node.node().name());
+        return settings.blame(settings.suspects(), symptom).orElse(finding.about(renewed));
     }
 
     private Finding explainOtherFailure(String symptom) {
@@ -162,9 +216,8 @@ final class NodeRules {
         if (node.data().hasWal() && database instanceof DatabaseState.Unreadable(var reason)) {
             return problem(Cause.DATA_DAMAGED, "%s; its database is unreadable: %s".formatted(symptom, reason));
         }
-        var ruledOut =
-                database instanceof DatabaseState.Readable ? List.of("an unreadable database") : List.<String>of();
-        return settings.blame(settings.suspects(), symptom).orElseGet(() -> unknown(symptom, ruledOut));
+        return settings.blame(settings.suspects(), symptom)
+                .orElseGet(() -> new UnknownCause(evidence, node).ofExit(symptom));
     }
 
     private Optional<Finding> examineRunning() {
@@ -189,12 +242,26 @@ final class NodeRules {
                     .or(() -> closed);
         }
         if (report.isCutOff()) {
-            return hasBadCertificate() ? Optional.of(problem(Cause.CERTIFICATE)) : Optional.empty();
+            return examineCutOff();
         }
         if (report.isFull()) {
-            return Optional.of(settings.blame(lowerQuota(), report.reason()).orElse(problem(Cause.QUOTA)));
+            return Optional.of(new QuotaRules(evidence, node).explainAlarm());
         }
         return report.symptom() == Symptom.CORRUPT_ALARM ? Optional.of(problem(Cause.CORRUPT_ALARM)) : Optional.empty();
+    }
+
+    private Optional<Finding> examineCutOff() {
+        var error = node.log().run().error().filter(LoggedError::isRecent);
+        var symptom = report.reason() + error.map(it -> "; " + it.describe()).orElse("");
+        var kind = error.map(LoggedError::kind).orElse(ExitError.Kind.OTHER);
+        if (hasBadCertificate()) {
+            return Optional.of(problem(Cause.CERTIFICATE, kind == ExitError.Kind.TLS ? symptom : report.reason()));
+        }
+        return switch (kind) {
+            case LOCKED -> Optional.of(explainLock(symptom));
+            case FILE_LIMIT -> Optional.of(problem(Cause.FILE_LIMIT, symptom));
+            default -> Optional.empty();
+        };
     }
 
     /** A closed port also keeps out the member that is to replace the node's present one. */
@@ -210,19 +277,6 @@ final class NodeRules {
                 .about(closed));
     }
 
-    /** The edit of the quota, unless it has raised it. */
-    private List<SettingEdit> lowerQuota() {
-        return node.editsOf(List.of("ETCD_QUOTA_BACKEND_BYTES")).stream()
-                .filter(it -> quotaOf(it.value()) < quotaOf(it.labValue()))
-                .toList();
-    }
-
-    private static long quotaOf(Optional<String> value) {
-        return value.filter(it -> it.matches("[1-9][0-9]{0,17}"))
-                .map(Long::parseLong)
-                .orElse(DEFAULT_QUOTA);
-    }
-
     /** A move is completed if a quorum can take the update. Half a move is undone. */
     private Finding explainWrongPeerUrl(MemberReport member, String url) {
         var symptom = "the member list has the peer URL %s, but it listens at %s"
@@ -235,23 +289,6 @@ final class NodeRules {
 
     private boolean hasBadCertificate() {
         return evidence.certificates().stream().anyMatch(it -> it.blocks(node.node()));
-    }
-
-    private Finding unknown(String symptom, List<String> alsoRuledOut) {
-        var ruledOut = new ArrayList<>(alsoRuledOut);
-        if (node.edits().isEmpty()) {
-            ruledOut.add("edited settings");
-        }
-        if (node.data().hasWal()) {
-            ruledOut.add("a missing WAL");
-        }
-        if (!evidence.certificates().isEmpty()) {
-            ruledOut.add("its certificates");
-        }
-        return problem(
-                Cause.UNKNOWN,
-                symptom + ". The cause is unknown"
-                        + (ruledOut.isEmpty() ? "" : "; ruled out: " + String.join(", ", ruledOut)));
     }
 
     /** A node that the user has stopped or paused is no problem by itself. */

@@ -16,7 +16,8 @@ import turtlelab.labctl.lab.status.NodeReport;
 import turtlelab.labctl.lab.status.Symptom;
 
 /**
- * The part of the plan for a cluster that cannot regain its quorum. It goes on with the highest revision.
+ * The part of the plan for a cluster that cannot regain its quorum. It uses an intact WAL first, and else goes on with
+ * the highest revision. Among members that differ without a majority, it lets the user choose.
  *
  * @param unusable the nodes that cannot take part with the data that they have
  */
@@ -34,6 +35,42 @@ record RecoveryPlanner(Evidence evidence, List<NodeSpec> unusable) {
         if (status.voters().hasQuorum() && status.otherMembers().stream().anyMatch(it -> !status.runs(it))) {
             return List.of(); // A node whose keys differ still votes, so the absent members can be dealt with first.
         }
+        var replayable = unusable.stream()
+                .filter(it -> evidence.of(it).data().canReplayWal())
+                .toList();
+        if (!replayable.isEmpty()) {
+            return List.of(RepairStep.run(Action.REPLAY_WAL, "start", "--from-wal")
+                    .on(replayable)
+                    .withRemark("to build the database again from the WAL,"
+                            + " which is intact and begins with the first entry"));
+        }
+        var disputed = status.reports().stream()
+                .filter(it -> it.symptom() == Symptom.DISPUTED)
+                .toList();
+        return disputed.isEmpty() ? continueWithNewest() : List.of(chooseAmong(disputed));
+    }
+
+    /** Not even a higher revision shows which is right, since a member may have applied a write that others did not. */
+    private RepairStep chooseAmong(List<NodeReport> disputed) {
+        var choices = disputed.stream()
+                .map(it -> RepairStep.run(
+                                Action.RESTORE, "restart", "--from", it.node().name())
+                        .withRemark("(revision %d)".formatted(revisionOf(it)))
+                        .withLoss(Loss.UNSHARED_KEYS))
+                .toList();
+        return RepairStep.choose(
+                "labctl cannot tell which member is right. A restore gives all nodes the keys of one, and moves their"
+                        + " old data aside" + describeDisplacedCopies() + ". Choose by the keys that differ",
+                choices);
+    }
+
+    private String describeDisplacedCopies() {
+        return evidence.describeDisplacedCopies(
+                evidence.nodes().stream().map(NodeEvidence::node).toList());
+    }
+
+    private List<RepairStep> continueWithNewest() {
+        var status = evidence.status();
         var survivors = new ArrayList<>(status.reports());
         survivors.removeIf(it -> it.process().isEmpty()
                 || unusable.contains(it.node())
@@ -92,10 +129,16 @@ record RecoveryPlanner(Evidence evidence, List<NodeSpec> unusable) {
     }
 
     private RepairStep restore(NodeReport source) {
-        var remark = "to restore the lab from a copy of its database, which has the highest readable revision, %d."
-                + " The old data is moved aside";
+        long revision = revisionOf(source);
+        var equals = evidence.status().reports().stream()
+                .filter(it -> !it.equals(source) && revisionOf(it) == revision)
+                .map(it -> it.node().name())
+                .toList();
+        var remark = "to restore the lab from a copy of its database, which has the revision %d%s."
+                + " The old data is moved aside%s";
+        var tie = equals.isEmpty() ? "" : ", like that of " + String.join(" and ", equals);
         return RepairStep.run(Action.RESTORE, "restart", "--from", source.node().name())
-                .withRemark(remark.formatted(revisionOf(source)))
+                .withRemark(remark.formatted(revision, tie, describeDisplacedCopies()))
                 .withLoss(Loss.LAST_WRITES);
     }
 
@@ -106,10 +149,17 @@ record RecoveryPlanner(Evidence evidence, List<NodeSpec> unusable) {
                     "labctl could not check the databases: find the one with the highest revision with"
                             + " `etcdutl snapshot status`, and restore the cluster from a copy of it");
         }
-        return RepairStep.run(Action.BEGIN_EMPTY, "restart", "--empty")
-                .withRemark("to begin again, since no node has a readable database (if you have a snapshot,"
-                        + " pass --from FILE instead). The old data is moved aside")
-                .withLoss(Loss.ALL_KEYS);
+        var empty = RepairStep.run(Action.BEGIN_EMPTY, "restart", "--empty").withLoss(Loss.ALL_KEYS);
+        if (evidence.nodes().stream()
+                .allMatch(it -> !it.data().hasWal() && it.data().database() instanceof DatabaseState.Absent)) {
+            var putBack = RepairStep.manual(
+                    Action.REPAIR_HOST, "put the data back, as by mounting its volume, and ask again");
+            return RepairStep.choose(
+                    "labctl cannot tell whether the data is lost or only elsewhere",
+                    List.of(putBack, empty.withRemark("to begin again (with a snapshot, pass --from FILE instead)")));
+        }
+        return empty.withRemark("to begin again, since no node has a readable database (if you have a snapshot,"
+                + " pass --from FILE instead). The old data is moved aside" + describeDisplacedCopies());
     }
 
     private long revisionOf(NodeReport report) {

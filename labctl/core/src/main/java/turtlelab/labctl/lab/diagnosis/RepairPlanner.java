@@ -2,12 +2,10 @@ package turtlelab.labctl.lab.diagnosis;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import turtlelab.common.host.UserShell;
 import turtlelab.drivers.api.NodeSpec;
+import turtlelab.labctl.cert.CertStatus;
 import turtlelab.labctl.cert.LabCa;
 import turtlelab.labctl.lab.diagnosis.RepairStep.Action;
 import turtlelab.labctl.lab.diagnosis.RepairStep.Loss;
@@ -28,6 +26,7 @@ record RepairPlanner(Evidence evidence, List<Finding> findings) {
             return freeAddresses();
         }
         List<Supplier<List<RepairStep>>> stages = List.of(
+                this::finishRestore,
                 this::freeAddresses,
                 this::endInterference,
                 this::repairNodes,
@@ -45,6 +44,18 @@ record RepairPlanner(Evidence evidence, List<Finding> findings) {
         return List.of();
     }
 
+    private List<RepairStep> finishRestore() {
+        var arguments = evidence.interruptedRestore();
+        if (arguments.filter(List::isEmpty).isPresent()) {
+            return List.of(RepairStep.manual(Action.RESTORE, "repeat `labctl restart` with its --from or --empty"));
+        }
+        return arguments.stream()
+                .map(it -> RepairStep.run(Action.RESTORE, "restart")
+                        .withArguments(it)
+                        .withRemark("to finish it, unless it is still running"))
+                .toList();
+    }
+
     private List<RepairStep> freeAddresses() {
         var nodes = nodesWith(Cause.ADDRESS_TAKEN);
         if (nodes.isEmpty()) {
@@ -54,7 +65,8 @@ record RepairPlanner(Evidence evidence, List<Finding> findings) {
                 .network()
                 .taken()
                 .map(it -> it.what() + ": " + (it.fix().isEmpty() ? "free it" : it.fix()))
-                .orElse("free the address of " + nodes.getFirst().name());
+                .orElse("free the address that %s needs (`ss -ltnp` shows who has it)"
+                        .formatted(nodes.getFirst().name()));
         return List.of(RepairStep.manual(Action.REPAIR_HOST, instruction), RepairStep.run(Action.START, "up"));
     }
 
@@ -85,7 +97,7 @@ record RepairPlanner(Evidence evidence, List<Finding> findings) {
 
     private List<RepairStep> repairNodes() {
         var steps = new ArrayList<RepairStep>();
-        findings.forEach(it -> removeCause(it).ifPresent(steps::add));
+        findings.forEach(it -> NodeRemedies.find(it, evidence).ifPresent(steps::add));
         steps.addAll(renew(
                 with(Cause.CERTIFICATE).stream().filter(Finding::isProblem).toList()));
         if (steps.isEmpty() && nodesWith(Cause.STOPPED).stream().anyMatch(evidence::hasRunningCopy)) {
@@ -94,7 +106,10 @@ record RepairPlanner(Evidence evidence, List<Finding> findings) {
         // etcd's gateway dials the node's own client port, and waits up to two minutes before it tries again.
         var unreachable = nodesWith(Cause.PORT_CLOSED).stream()
                 .filter(it -> evidence.status().report(it).symptom() == Symptom.NO_RESPONSE);
-        var restarted = Stream.concat(nodesWith(Cause.SETTING).stream().filter(this::runs), unreachable)
+        var restarted = Stream.of(nodesWith(Cause.SETTING, Cause.FILE_LIMIT).stream(), unreachable, withWrongCaFile())
+                .flatMap(it -> it)
+                .filter(this::runs)
+                .distinct()
                 .toList();
         if (!restarted.isEmpty()) {
             steps.add(RepairStep.run(Action.RESTART, "restart").on(restarted));
@@ -105,7 +120,9 @@ record RepairPlanner(Evidence evidence, List<Finding> findings) {
                         Cause.CERTIFICATE,
                         Cause.DISK_FULL,
                         Cause.DISK_ERROR,
-                        Cause.OUT_OF_MEMORY)
+                        Cause.OUT_OF_MEMORY,
+                        Cause.FILE_LIMIT,
+                        Cause.DATA_LOCKED)
                 .stream()
                 .filter(it -> !runs(it))
                 .toList();
@@ -113,6 +130,14 @@ record RepairPlanner(Evidence evidence, List<Finding> findings) {
             steps.add(start(stopped));
         }
         return steps;
+    }
+
+    /** etcd reads its CA file only at its start. */
+    private Stream<NodeSpec> withWrongCaFile() {
+        return evidence.nodes().stream()
+                .map(NodeEvidence::node)
+                .filter(node -> evidence.certificates().stream()
+                        .anyMatch(it -> it.blocks(node) && it.defect().equals(CertStatus.WRONG_CA_FILE)));
     }
 
     /** A member can return only once its copy is stopped, and the leader has forgotten what the copy acknowledged. */
@@ -126,30 +151,6 @@ record RepairPlanner(Evidence evidence, List<Finding> findings) {
                 RepairStep.run(Action.STOP, "stop").on(unusable),
                 RepairStep.run(Action.RESTART, "restart").on(others),
                 replace(unusable));
-    }
-
-    private Optional<RepairStep> removeCause(Finding finding) {
-        var name = finding.node().map(NodeSpec::name).orElse("");
-        if (finding.cause() == Cause.SETTING) {
-            return Optional.of(reset(name, finding.subjects()));
-        }
-        var instruction = switch (finding.cause()) {
-            case PORT_CLOSED ->
-                finding.subjects().stream().map(it -> "open the port " + it).collect(Collectors.joining(" and "))
-                        + " (`nft list ruleset` shows the firewall's rules)"
-                        + (runs(finding.node().orElseThrow()) ? ", unless " + name + " is still starting" : "");
-            case DISK_FULL -> "free space on the disk of " + name;
-            case DISK_ERROR -> "make the file in the error of " + name + " usable again";
-            case OUT_OF_MEMORY -> "give " + name + " more memory (for turtled, raise heap in lab.yaml)";
-            default -> "";
-        };
-        return instruction.isEmpty()
-                ? Optional.empty()
-                : Optional.of(RepairStep.manual(Action.REPAIR_HOST, instruction));
-    }
-
-    private static RepairStep reset(String node, List<String> flags) {
-        return RepairStep.run(Action.RESET_SETTING, "config", node, "--reset", String.join(",", flags));
     }
 
     private static List<RepairStep> renew(List<Finding> certificates) {
@@ -223,14 +224,15 @@ record RepairPlanner(Evidence evidence, List<Finding> findings) {
                 .on(nodes)
                 .withRemark(
                         "to move %s data aside and copy the cluster's".formatted(nodes.size() == 1 ? "its" : "their")
-                                + RecoveryPlanner.restoreHint(evidence.status()));
+                                + RecoveryPlanner.restoreHint(evidence.status())
+                                + evidence.describeDisplacedCopies(nodes));
         return nodesWith(Cause.FOREIGN_DATA, Cause.DATA_DIVERGED, Cause.REMOVED).isEmpty()
                 ? step
                 : step.withLoss(Loss.UNSHARED_KEYS);
     }
 
     private List<RepairStep> clearAlarms() {
-        var disarm = RepairStep.run(Action.DISARM_ALARM, "ctl", "alarm", "disarm");
+        var disarm = QuotaRules.disarm();
         if (!with(Cause.CORRUPT_ALARM).isEmpty()) {
             return List.of(
                     evidence.hashesAgree()
@@ -238,22 +240,11 @@ record RepairPlanner(Evidence evidence, List<Finding> findings) {
                             : RepairStep.run(Action.INVESTIGATE, "ctl", "endpoint", "hashkv")
                                     .withRemark("to find the member that differs, which labctl could not"));
         }
+        if (!with(Cause.STALE_ALARM).isEmpty()) {
+            return List.of(disarm.withRemark("since every database has room"));
+        }
         var full = nodesWith(Cause.QUOTA);
-        if (full.isEmpty()) {
-            return List.of();
-        }
-        long revision = full.stream().mapToLong(evidence::revisionOf).max().orElseThrow();
-        if (revision == 0) {
-            return List.of(RepairStep.manual(
-                    Action.INVESTIGATE,
-                    "authentication is on: " + UserShell.current().export("ETCDCTL_USER", "root:PASSWORD")
-                            + ", and ask again"));
-        }
-        return List.of(
-                RepairStep.run(Action.FREE_SPACE, "ctl", "compaction", String.valueOf(revision), "--physical")
-                        .withLoss(Loss.OLD_REVISIONS),
-                RepairStep.run(Action.FREE_SPACE, "ctl", "defrag"),
-                disarm.withRemark("(if it fills again at once, delete keys or raise quota-backend-bytes)"));
+        return full.isEmpty() ? List.of() : QuotaRules.freeSpace(evidence, full);
     }
 
     private List<RepairStep> investigate() {
@@ -274,7 +265,7 @@ record RepairPlanner(Evidence evidence, List<Finding> findings) {
         var steps = new ArrayList<>(renew(with(Cause.CERTIFICATE)));
         for (var node : nodesWith(Cause.MEMBER_NAME)) {
             if (!evidence.of(node).editsOf(List.of("ETCD_NAME")).isEmpty()) {
-                steps.add(reset(node.name(), List.of("name")));
+                steps.add(NodeRemedies.reset(node.name(), List.of("name")));
             }
             steps.add(RepairStep.run(Action.RESTART, "restart", node.name())
                     .withRemark("so that it publishes its own name again"));

@@ -1,6 +1,9 @@
 package turtlelab.labctl.lab.diagnosis;
 
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import turtlelab.common.host.UserShell;
 import turtlelab.drivers.api.NodeSpec;
@@ -10,8 +13,9 @@ import turtlelab.drivers.api.NodeSpec;
  *
  * @param command the arguments of labctl; empty for a step that the user takes by other means
  * @param remark a phrase that follows the command, or else the whole instruction
+ * @param choices the steps of which the user takes one, if labctl cannot tell which is right
  */
-public record RepairStep(Action action, List<String> command, String remark, Loss loss) {
+public record RepairStep(Action action, List<String> command, String remark, Loss loss, List<RepairStep> choices) {
 
     /** What a step does. */
     public enum Action {
@@ -27,6 +31,8 @@ public record RepairStep(Action action, List<String> command, String remark, Los
         DISARM_ALARM("disarm-alarm"),
         SAVE_SNAPSHOT("save-snapshot"),
         STOP("stop"),
+        REPLAY_WAL("replay-wal"),
+        CHOOSE("choose"),
         REPLACE("replace"),
         FORCE_NEW_CLUSTER("force-new-cluster"),
         RESTORE("restore"),
@@ -45,7 +51,10 @@ public record RepairStep(Action action, List<String> command, String remark, Los
         }
     }
 
-    /** What the cluster can lack after a step. No step deletes files: old data is moved aside. */
+    /**
+     * What the cluster can lack after a step. Old data is moved aside, and a step says if that displaces an earlier
+     * copy.
+     */
     public enum Loss {
         NONE("none", ""),
         OLD_REVISIONS("old-revisions", "The old revisions are dropped"),
@@ -68,16 +77,23 @@ public record RepairStep(Action action, List<String> command, String remark, Los
     }
 
     static RepairStep run(Action action, String... command) {
-        return new RepairStep(action, List.of(command), "", Loss.NONE);
+        return new RepairStep(action, List.of(command), "", Loss.NONE, List.of());
     }
 
     static RepairStep manual(Action action, String instruction) {
-        return new RepairStep(action, List.of(), instruction, Loss.NONE);
+        return new RepairStep(action, List.of(), instruction, Loss.NONE, List.of());
+    }
+
+    /** A step that leaves the decision to the user, for this reason. Its loss is the greatest of its choices'. */
+    static RepairStep choose(String reason, List<RepairStep> choices) {
+        var loss =
+                Collections.max(choices, Comparator.comparing(RepairStep::loss)).loss();
+        return new RepairStep(Action.CHOOSE, List.of(), reason, loss, choices);
     }
 
     RepairStep withArguments(List<String> more) {
         return new RepairStep(
-                action, Stream.concat(command.stream(), more.stream()).toList(), remark, loss);
+                action, Stream.concat(command.stream(), more.stream()).toList(), remark, loss, choices);
     }
 
     RepairStep on(List<NodeSpec> nodes) {
@@ -85,20 +101,29 @@ public record RepairStep(Action action, List<String> command, String remark, Los
     }
 
     RepairStep withRemark(String text) {
-        return new RepairStep(action, command, text, loss);
+        return new RepairStep(action, command, text, loss, choices);
     }
 
     RepairStep withLoss(Loss other) {
-        return new RepairStep(action, command, remark, other);
+        return new RepairStep(action, command, remark, other, choices);
     }
 
     /** The instruction for the user, with the warning of a loss. */
     public String describe() {
-        var text = command.isEmpty()
+        var text = describeAction();
+        return loss == Loss.NONE ? text : text + ". " + loss.warning;
+    }
+
+    private String describeAction() {
+        if (!choices.isEmpty()) {
+            return choices.stream()
+                    .map(RepairStep::describeAction)
+                    .collect(Collectors.joining(", or ", remark + ": either ", ""));
+        }
+        return command.isEmpty()
                 ? remark
                 : "run `labctl %s` %s"
                         .formatted(UserShell.current().join(command), remark)
                         .strip();
-        return loss == Loss.NONE ? text : text + ". " + loss.warning;
     }
 }

@@ -74,6 +74,11 @@ record SettingRules(Evidence evidence, NodeEvidence node) {
                 .toList();
     }
 
+    /** The suspects whose variable ends in this text. */
+    List<SettingEdit> suspectsEndingIn(String suffix) {
+        return suspects().stream().filter(it -> it.variable().endsWith(suffix)).toList();
+    }
+
     /** Whether the node both listens for peers and is advertised at a new URL. */
     boolean hasNewPeerUrl() {
         return areAllSetTo(NodeConf.PEER_URLS, node.network().urls().peer());

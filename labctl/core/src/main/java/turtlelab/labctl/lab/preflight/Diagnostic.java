@@ -1,5 +1,6 @@
 package turtlelab.labctl.lab.preflight;
 
+import java.util.List;
 import java.util.Locale;
 
 /**
@@ -8,10 +9,11 @@ import java.util.Locale;
  * @param fix the fix; empty if none is needed
  * @param cause the ID of a diagnosed cause; empty for other checks
  * @param node the node that this cause concerns; may be empty
+ * @param details further lines, which may quote keys and values
  */
-public record Diagnostic(Level level, String what, String fix, String cause, String node) {
+public record Diagnostic(Level level, String what, String fix, String cause, String node, List<String> details) {
     public Diagnostic(Level level, String what, String fix) {
-        this(level, what, fix, "", "");
+        this(level, what, fix, "", "", List.of());
     }
 
     /** The severity. */
@@ -45,5 +47,10 @@ public record Diagnostic(Level level, String what, String fix, String cause, Str
 
     public boolean isProblem() {
         return level == Level.PROBLEM;
+    }
+
+    /** A copy that may be shared with others. */
+    public Diagnostic withoutDetails() {
+        return new Diagnostic(level, what, fix, cause, node, List.of());
     }
 }

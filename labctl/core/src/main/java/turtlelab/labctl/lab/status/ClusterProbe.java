@@ -59,6 +59,7 @@ public record ClusterProbe(LiveLab lab) {
             return switch (report.health()) {
                 case STOPPED -> report.isDisplaced() ? report : explainStop(node);
                 case HEALTHY -> confirmByRead(report);
+                case UNHEALTHY -> report.symptom() == Symptom.FULL ? readDespiteAlarm(report) : report;
                 case UNREACHABLE ->
                     lab.client(node)
                             .healthError()
@@ -151,7 +152,7 @@ public record ClusterProbe(LiveLab lab) {
 
     /** The error that ended a stopped node; empty if a signal did. */
     public Optional<ExitError> readExitError(NodeSpec node) {
-        return ExitErrors.find(lab.lastLogLines(node, ExitErrors.LINES), lab.hasLocalFiles(node));
+        return new NodeLogProbe(lab, node).readExitError();
     }
 
     /** How many nodes at these client URLs are outside the main cluster, for a lab of another user. */
@@ -227,9 +228,15 @@ public record ClusterProbe(LiveLab lab) {
     private NodeReport confirmByRead(NodeReport report) {
         return switch (lab.client(report.node()).healthError()) {
             case NodeResult.Success<Optional<HealthProblem>>(var problem) ->
-                problem.map(report::with).orElse(report);
+                problem.map(report::with).orElse(report.withServedRead());
             case NodeResult.Failure<Optional<HealthProblem>>(var why) -> report.with(Symptom.READ_FAILED, why);
         };
+    }
+
+    /** The alarm blocks only writes, so a read still shows whether the node has a quorum. */
+    private NodeReport readDespiteAlarm(NodeReport report) {
+        var problem = lab.client(report.node()).healthErrorIgnoringSpace().toOptional();
+        return problem.filter(Optional::isEmpty).isPresent() ? report.withServedRead() : report;
     }
 
     private NodeReport explainStop(NodeSpec node) {

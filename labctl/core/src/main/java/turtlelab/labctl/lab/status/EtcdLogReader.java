@@ -29,7 +29,7 @@ record EtcdLogReader(LiveLab lab, NodeSpec node) {
         if (lab.spec().engine() != Engine.ETCD) {
             return Optional.empty();
         }
-        for (var line : lab.lastLogLines(node, ExitErrors.LINES).reversed()) {
+        for (var line : lab.lastLogLines(node, NodeLogProbe.LINES).reversed()) {
             var found = pattern.matcher(line);
             if (found.find()) {
                 return logsItsStart() ? Optional.of(found.group(1)) : Optional.empty();

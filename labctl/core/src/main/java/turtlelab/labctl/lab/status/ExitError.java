@@ -6,12 +6,23 @@ import turtlelab.common.base.ExitMarker;
 
 /** The error in a node's log that ended its last run. */
 public record ExitError(Kind kind, String message) {
+    private static final Pattern OF_DATABASE =
+            Pattern.compile("database (snapshot )?file|snapshot file doesn't exist|recover(ing)? (v3 )?backend");
 
     /** What an error proves. The first match counts: a file that the system cannot read need not be damaged. */
     public enum Kind {
         DISK_FULL("no space left on device|disk quota exceeded"),
-        DISK_ERROR("input/output error|read-only file system|permission denied|too many open files"),
-        OUT_OF_MEMORY("OutOfMemoryError|out of memory|cannot allocate memory"),
+        FILE_LIMIT("too many open files"),
+        /** A privileged port is denied too, which is no matter of files. */
+        DENIED("(?<!bind: )permission denied|operation not permitted"),
+        DISK_ERROR("input/output error|read-only file system"),
+        /** A thread cannot be created without memory for its stack, which Java too reports as a lack of memory. */
+        OUT_OF_MEMORY("OutOfMemoryError|out of memory|cannot allocate memory|insufficient memory for the Java"
+                + "|pthread_create failed"),
+        LOCKED("flocked by another process|file already locked|is in use by another process|holds the file lock"),
+        ADDRESS_IN_USE("address already in use"),
+        VERSION("cannot be downgraded|invalid downgrade"),
+        TLS("private key does not match|failed to find any PEM data|x509: "),
         REMOVED("permanently removed from the cluster"),
         /** The leader remembers entries as acknowledged that the log lacks. */
         SHORT_LOG("tocommit\\(|raft log corrupted"),
@@ -35,7 +46,10 @@ public record ExitError(Kind kind, String message) {
 
         /** Whether the machine is at fault, and not what the files hold. */
         public boolean isOfHost() {
-            return this == DISK_FULL || this == DISK_ERROR || this == OUT_OF_MEMORY;
+            return switch (this) {
+                case DISK_FULL, FILE_LIMIT, DENIED, DISK_ERROR, OUT_OF_MEMORY -> true;
+                default -> false;
+            };
         }
 
         public static Kind of(String message) {
@@ -44,6 +58,11 @@ public record ExitError(Kind kind, String message) {
                     .findFirst()
                     .orElseThrow();
         }
+    }
+
+    /** Whether etcd has missed a database that fits its last snapshot, which says nothing against its WAL. */
+    public boolean isOfDatabase() {
+        return OF_DATABASE.matcher(message).find();
     }
 
     /** A clause about the node. */

@@ -13,7 +13,8 @@ import turtlelab.drivers.api.NodeSpec;
 /**
  * A snapshot of a lab's cluster, taken by {@link ClusterProbe}. It defines two words. A <em>healthy</em> member serves
  * clients. A <em>voting</em> member is a voter that follows the leader or leads, even if an alarm makes it unhealthy.
- * One whose linearizable read has failed is not voting, since it cannot take part in a commit.
+ * One whose linearizable read has failed is not voting, since it cannot take part in a commit. One that has served such
+ * a read is voting, and so is the leader that has confirmed the read, whether or not it answers labctl.
  *
  * @param split present if the nodes do not form one cluster
  * @param members the member list of the main cluster; empty if no node has told it
@@ -131,18 +132,64 @@ public record LabStatus(List<NodeReport> reports, Optional<ClusterSplit> split, 
     }
 
     public boolean isVoting(MemberReport member) {
-        return member.isVoter()
-                && hasLeader()
+        if (!member.isVoter()) {
+            return false;
+        }
+        if (hasServedRead(member) || hasConfirmedRead(member)) {
+            return true;
+        }
+        return hasLeader()
                 && member.node().map(this::report).filter(NodeReport::isCutOff).isEmpty()
                 && member.status().map(NodeStatus::leader).equals(mainLeader().map(NodeStatus::memberId));
     }
 
-    /** The counts for the quorum guard. */
+    private boolean hasServedRead(MemberReport member) {
+        return member.isVoter()
+                && member.status().isPresent()
+                && member.node()
+                        .map(this::report)
+                        .filter(NodeReport::hasServedRead)
+                        .isPresent();
+    }
+
+    /** Whether it is silent to labctl, but leads a voter that has served a read. */
+    private boolean hasConfirmedRead(MemberReport leader) {
+        return isSilent(leader) && members.stream().anyMatch(it -> hasServedRead(it) && namesAsLeader(it, leader));
+    }
+
+    private boolean isSilent(MemberReport member) {
+        return member.status().isEmpty() && runs(member);
+    }
+
+    private static boolean namesAsLeader(MemberReport member, MemberReport leader) {
+        return member.status().filter(it -> it.leader() == leader.member().id()).isPresent();
+    }
+
+    /** The counts for the quorum guard. A served read proves a quorum even if labctl cannot name all of it. */
     public Voters voters() {
         var voters = members.stream().filter(MemberReport::isVoter).toList();
         int started = (int) voters.stream().filter(it -> it.member().started()).count();
-        return new Voters(started, voters.size() - started, (int)
-                voters.stream().filter(this::isVoting).count());
+        int named = (int) voters.stream().filter(this::isVoting).count();
+        int proven = voters.stream().anyMatch(this::hasServedRead) ? Voters.quorum(voters.size()) : 0;
+        return new Voters(started, voters.size() - started, Math.max(named, proven));
+    }
+
+    /** Whether too few voters are left for a quorum, even if all vote that labctl has no timely answer from. */
+    public boolean lacksQuorum() {
+        return !members.isEmpty() && voters().voting() + countUndecided() < voters().quorum();
+    }
+
+    /** The voters that run but are silent to labctl, or whose read was too slow under a leader that may be working. */
+    private long countUndecided() {
+        return members.stream()
+                .filter(it -> it.isVoter() && !isVoting(it) && (isSilent(it) || followsPossibleLeader(it)))
+                .count();
+    }
+
+    private boolean followsPossibleLeader(MemberReport member) {
+        return members.stream()
+                .filter(it -> isSilent(it) || namesAsLeader(it, it))
+                .anyMatch(it -> namesAsLeader(member, it));
     }
 
     public int learnerCount() {
@@ -158,6 +205,11 @@ public record LabStatus(List<NodeReport> reports, Optional<ClusterSplit> split, 
         if (voters.hasQuorum()) {
             return Optional.of(
                     "%s, so %s may fail.".formatted(voters, voters.tolerance() == 0 ? "none" : voters.tolerance()));
+        }
+        if (!lacksQuorum()) {
+            return Optional.of(("%s as far as labctl can see. It has no timely answer from %d more,"
+                            + " so whether writes succeed is unknown.")
+                    .formatted(voters, countUndecided()));
         }
         long running = members.stream().filter(it -> it.isVoter() && runs(it)).count();
         var cause =

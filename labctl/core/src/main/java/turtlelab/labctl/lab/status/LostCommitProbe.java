@@ -25,7 +25,7 @@ public record LostCommitProbe(LiveLab lab) {
         var found = new ArrayList<NodeReport>();
         for (var report : status.reports()) {
             if (report.isCutOff()
-                    && lab.lastLogLines(report.node(), ExitErrors.LINES).stream()
+                    && lab.lastLogLines(report.node(), NodeLogProbe.LINES).stream()
                             .anyMatch(it -> it.contains(phrase))) {
                 found.add(report.with(Symptom.DIVERGED, REASON));
             }

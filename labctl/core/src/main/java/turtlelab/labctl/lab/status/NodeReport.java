@@ -11,22 +11,28 @@ import turtlelab.labctl.client.HealthProblem;
  * The result of probing one node.
  *
  * @param reason a phrase that says why it is not healthy; empty if it is
+ * @param hasServedRead whether it has just served a linearizable read, which takes the confirmation of a quorum
  */
 public record NodeReport(
-        NodeSpec node, Symptom symptom, String reason, Optional<NodeProcess> process, Optional<NodeStatus> status) {
+        NodeSpec node,
+        Symptom symptom,
+        String reason,
+        Optional<NodeProcess> process,
+        Optional<NodeStatus> status,
+        boolean hasServedRead) {
 
     static NodeReport of(NodeSpec node, Symptom symptom) {
         return of(node, symptom, symptom.text());
     }
 
     static NodeReport of(NodeSpec node, Symptom symptom, String reason) {
-        return new NodeReport(node, symptom, reason, Optional.empty(), Optional.empty());
+        return new NodeReport(node, symptom, reason, Optional.empty(), Optional.empty(), false);
     }
 
     /** A node is healthy if its status shows no problem. */
     public static NodeReport of(NodeSpec node, NodeStatus status) {
         var symptom = Symptom.of(status.knowsALeader(), Optional.of(status));
-        return new NodeReport(node, symptom, symptom.text(), Optional.empty(), Optional.of(status));
+        return new NodeReport(node, symptom, symptom.text(), Optional.empty(), Optional.of(status), false);
     }
 
     static NodeReport ofLostMachine(NodeSpec node, MachineLostException failure) {
@@ -38,7 +44,7 @@ public record NodeReport(
     }
 
     NodeReport with(Symptom other, String why) {
-        return new NodeReport(node, other, why, process, status);
+        return new NodeReport(node, other, why, process, status, hasServedRead);
     }
 
     NodeReport with(HealthProblem problem) {
@@ -47,7 +53,11 @@ public record NodeReport(
     }
 
     NodeReport withProcess(Optional<NodeProcess> other) {
-        return new NodeReport(node, symptom, reason, other, status);
+        return new NodeReport(node, symptom, reason, other, status, hasServedRead);
+    }
+
+    NodeReport withServedRead() {
+        return new NodeReport(node, symptom, reason, process, status, true);
     }
 
     public NodeHealth health() {

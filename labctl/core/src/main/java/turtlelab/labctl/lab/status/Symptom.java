@@ -16,7 +16,7 @@ public enum Symptom {
     NO_RESPONSE(NodeHealth.UNREACHABLE, "it does not respond"),
     NO_LEADER(NodeHealth.UNHEALTHY, "it knows no leader"),
     READ_FAILED(NodeHealth.UNHEALTHY, "it names a leader, but a linearizable read fails"),
-    FULL(NodeHealth.UNHEALTHY, "the database is full"),
+    FULL(NodeHealth.UNHEALTHY, "the NOSPACE alarm is raised"),
     CORRUPT_ALARM(NodeHealth.UNHEALTHY, "the CORRUPT alarm is raised"),
     DIVERGED(NodeHealth.CORRUPT, "its data differs from the others'"),
     DISPUTED(NodeHealth.UNHEALTHY, "the members' data differs, and no majority agrees"),

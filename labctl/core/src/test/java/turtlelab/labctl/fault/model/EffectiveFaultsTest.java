@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import turtlelab.labctl.fault.relay.LinkFaults;
@@ -47,5 +48,19 @@ class EffectiveFaultsTest {
         assertThat(at(0, "bridge").largestGroup(NODES)).isEqualTo(3);
         assertThat(at(0, "kill a", "isolate a").largestGroup(NODES)).isEqualTo(2);
         assertThat(at(0, "kill a", "isolate b one-way in").largestGroup(NODES)).isEqualTo(1);
+    }
+
+    @Test
+    void aNodeWithAMemoryLimitOrAStalledDiskDoesNotCountTowardTheQuorum() {
+        assertThat(at(0, "memory-limit a,b").largestGroup(NODES)).isEqualTo(1);
+        assertThat(at(0, "disk-slow a,b 7s").largestGroup(NODES)).isEqualTo(1);
+        assertThat(at(0, "disk-slow a,b 1500ms").largestGroup(NODES)).isEqualTo(3);
+    }
+
+    @Test
+    void theLowestMemoryLimitApplies() {
+        var faults = at(0, "memory-limit a,b 1G", "memory-limit a");
+        assertThat(NODES.stream().map(faults::memoryLimit))
+                .containsExactly(Optional.of(200L << 20), Optional.of(1L << 30), Optional.empty());
     }
 }

@@ -16,8 +16,10 @@ import turtlelab.labctl.lab.SettingEdit;
 import turtlelab.labctl.lab.preflight.Diagnostic;
 import turtlelab.labctl.lab.status.ExitError;
 import turtlelab.labctl.lab.status.LabStatus;
+import turtlelab.labctl.lab.status.LoggedError;
 import turtlelab.labctl.lab.status.MemberReport;
 import turtlelab.labctl.lab.status.NodeHealth;
+import turtlelab.labctl.lab.status.NodeLogProbe;
 import turtlelab.labctl.lab.status.NodeReport;
 import turtlelab.labctl.lab.status.Symptom;
 
@@ -29,6 +31,9 @@ final class EvidenceBuilder {
     LabConditions conditions = LabConditions.NONE;
     boolean isRelayDown;
     boolean isNewMinority;
+    boolean hasRun;
+    Optional<List<String>> interruptedRestore = Optional.empty();
+    List<String> differences = List.of();
     Optional<NodeSpec> divergedReplacement = Optional.empty();
     boolean hashesAgree = true;
     Optional<Evidence.NextNode> next = Optional.empty();
@@ -50,6 +55,13 @@ final class EvidenceBuilder {
         DatabaseState database = new DatabaseState.Unchecked();
         Optional<DatabaseState> leftBehind = Optional.empty();
         Duration fsyncTime = Duration.ZERO;
+        Optional<DatabaseUsage> usage = Optional.empty();
+        Optional<String> inaccessible = Optional.empty();
+        NodeEvidence.Log log = NodeEvidence.Log.UNREAD;
+        boolean arePortsTested = true;
+        boolean canReplayWal;
+        boolean displacesOldCopy;
+        boolean hasServedRead;
 
         Node(NodeSpec spec) {
             this.spec = spec;
@@ -71,6 +83,26 @@ final class EvidenceBuilder {
         Node damageWal(long readableRevision) {
             database = new DatabaseState.Readable(readableRevision);
             return exit("walpb: crc mismatch");
+        }
+
+        Node loseDatabase(boolean isWalEnough) {
+            database = new DatabaseState.Readable(1);
+            canReplayWal = isWalEnough;
+            return exit("failed to recover v3 backend from snapshot: snap: snapshot file doesn't exist");
+        }
+
+        /** Raises the alarm, with these sizes in MB. */
+        Node fill(long size, long inUse, long quota) {
+            usage = Optional.of(new DatabaseUsage(size << 20, inUse << 20, quota << 20));
+            return show(Symptom.FULL);
+        }
+
+        /** Lets it run without an answer, and log this error. */
+        Node hang(String error) {
+            var logged = new LoggedError(ExitError.Kind.of(error), error, 7, true);
+            log = new NodeEvidence.Log(
+                    new NodeLogProbe.LastRun(Optional.of(logged), false, false), Optional.empty(), true);
+            return show(Symptom.NO_RESPONSE);
         }
 
         Node wipe() {
@@ -120,7 +152,8 @@ final class EvidenceBuilder {
                     symptom.text(),
                     Optional.of(new NodeProcess(id, symptom == Symptom.PAUSED, 0))
                             .filter(_ -> runs),
-                    Optional.of(status).filter(_ -> responds));
+                    Optional.of(status).filter(_ -> responds),
+                    hasServedRead);
         }
 
         private MemberReport member(long id) {
@@ -139,9 +172,12 @@ final class EvidenceBuilder {
                     spec,
                     edits,
                     failure,
-                    new NodeEvidence.Network(spec.name(), urls, closed, taken),
-                    new NodeEvidence.Data("/wal", hasWal, database, leftBehind),
-                    fsyncTime);
+                    new NodeEvidence.Network(spec.name(), urls, closed, arePortsTested, taken),
+                    new NodeEvidence.Data(
+                            "/wal", hasWal, database, leftBehind, inaccessible, canReplayWal, displacesOldCopy),
+                    log,
+                    fsyncTime,
+                    usage);
         }
     }
 
@@ -154,7 +190,11 @@ final class EvidenceBuilder {
     }
 
     EvidenceBuilder expire(String certificate) {
-        certificates.add(new Evidence.Certificate(new CertSubject(certificate, "", List.of("host")), "expired", 0));
+        return spoil(certificate, "expired");
+    }
+
+    EvidenceBuilder spoil(String certificate, String defect) {
+        certificates.add(new Evidence.Certificate(new CertSubject(certificate, "", List.of("host")), defect, 99));
         return this;
     }
 
@@ -189,6 +229,9 @@ final class EvidenceBuilder {
                 hashesAgree,
                 divergedReplacement,
                 isNewMinority,
+                hasRun,
+                interruptedRestore,
+                differences,
                 next);
     }
 }

@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import turtlelab.labctl.fixture.FakeLabFixture;
 import turtlelab.labctl.lab.NodeConf;
+import turtlelab.labctl.lab.RecoverySource;
+import turtlelab.labctl.lab.RestartPlan;
 
 class EvidenceCollectorTest extends FakeLabFixture {
 
@@ -18,7 +21,7 @@ class EvidenceCollectorTest extends FakeLabFixture {
         driver.data("turtle3").revision = 9;
         driver.data("turtle3").databaseError = "bad page";
         IntStream.rangeClosed(1, 3).forEach(it -> crash(it, "walpb: crc mismatch"));
-        assertThat(diagnosis()).contains("restart --from turtle2", "revision, 8");
+        assertThat(diagnosis()).contains("restart --from turtle2", "the revision 8.");
 
         driver.disks.remove("turtle1");
         driver.data("turtle2").databaseError = "bad page";
@@ -31,11 +34,14 @@ class EvidenceCollectorTest extends FakeLabFixture {
     void anUnknownErrorCostsTheDataOnlyIfItsDatabaseIsUnreadable() throws Exception {
         up(3);
         crash(3, "surprise");
-        assertThat(diagnosis()).contains("ruled out: an unreadable database, edited settings, a missing WAL\n");
+        assertThat(diagnosis())
+                .contains("ruled out: an unreadable database, edits of its settings file, a missing WAL\n");
         driver.data("turtle3").databaseError = "bad page";
         assertThat(diagnosis()).contains("unreadable: bad page", "replace turtle3` to move its data");
         Files.delete(folder.resolve("bin/turtled"));
-        assertThat(diagnosis()).contains("ruled out: edited settings").doesNotContain("replace");
+        assertThat(diagnosis())
+                .contains("ruled out: edits of its settings file")
+                .doesNotContain("replace");
     }
 
     @Test
@@ -81,5 +87,39 @@ class EvidenceCollectorTest extends FakeLabFixture {
         assertThat(diagnosis()).contains("ctl compaction 5", "The old revisions are dropped");
         driver.data("turtle1").revision = 0;
         assertThat(diagnosis()).contains("authentication is on");
+    }
+
+    @Test
+    void theReasonOfACrashIsFoundBeforeTheStacksOfAllGoroutines() throws Exception {
+        up(3);
+        kill(3);
+        driver.appendToLog(node(3), "fatal error: out of memory" + "\ngoroutine 1066 gp=0x1".repeat(40_000));
+        assertThat(diagnosis()).contains("it exited with an error: fatal error: out of memory", "more memory");
+    }
+
+    @Test
+    void theErrorIsReadFromTheFileToWhichTheNodeLogs() throws Exception {
+        up(3);
+        edit(3, "ETCD_LOG_OUTPUTS", "/var/log/etcd.log");
+        provider.restart(nodes(3), new RestartPlan(Optional.empty(), false, false));
+        kill(3);
+        driver.files.put("/var/log/etcd.log", "panic: walpb: crc mismatch");
+        assertThat(diagnosis()).contains("crc mismatch", "replace turtle3");
+    }
+
+    @Test
+    void aLabThatHasLostAllItsDataSaysSoBeforeItStartsEmpty() throws Exception {
+        up(3);
+        kill(1, 2, 3);
+        driver.disks.clear();
+        assertThat(diagnosis()).contains("turtle1: it has been a member", "put the data back");
+        provider.start(all());
+        assertThat(progress.told().getFirst()).contains("this lab has run before");
+        forgetActs();
+        provider.recover(new RecoverySource.Empty());
+        assertThat(output()).doesNotContain("has run before", "deletes");
+        forgetActs();
+        provider.recover(new RecoverySource.Empty());
+        assertThat(progress.told().getFirst()).contains("this deletes the earlier copy");
     }
 }

@@ -46,6 +46,9 @@ class LabDiagnosisTest {
 
     private static String abbreviate(RepairStep step) {
         var command = step.command().isEmpty() ? step.action().id() : String.join(" ", step.command());
+        if (!step.choices().isEmpty()) {
+            return step.choices().stream().map(LabDiagnosisTest::abbreviate).collect(Collectors.joining(" | "));
+        }
         return step.loss() == RepairStep.Loss.NONE
                 ? command
                 : "%s (%s)".formatted(command, step.loss().id());
@@ -66,7 +69,7 @@ class LabDiagnosisTest {
         lab.node(3).exit("surprise").database = new DatabaseState.Readable(20);
 
         assertThat(LabDiagnosis.of(lab.build()).explain(""))
-                .contains("surprise. The cause is unknown; ruled out: an unreadable database, edited settings");
+                .contains("surprise. The cause is unknown; ruled out: an unreadable database, edits of its");
     }
 
     @Test

@@ -26,9 +26,10 @@ class DiagnosisPollerTest {
         var tracker = new NodeHealthTracker(node.name(), new RecordingClock(), states::addAll);
         tracker.onStatus(new NodeStatus(1, 1, 4, 9, 9, 5, false, "3.5.30", false, false, 0), Optional.of(node.name()));
         var nodes = Map.of(node.name(), tracker);
-        var finding = new Finding(Cause.DATA_DIVERGED, true, Optional.of(node), "it differs", List.of());
-        var step = new RepairStep(RepairStep.Action.REPLACE, List.of("replace", node.name()), "", RepairStep.Loss.NONE);
-        var diagnosis = new LabDiagnosis(List.of(finding), List.of(step), List.of());
+        var finding = new Finding(Cause.DATA_DIVERGED, true, Optional.of(node), "it differs", List.of(), List.of());
+        var step = new RepairStep(
+                RepairStep.Action.REPLACE, List.of("replace", node.name()), "", RepairStep.Loss.NONE, List.of());
+        var diagnosis = new LabDiagnosis(List.of(finding), List.of(step), List.of(), Optional.empty());
         var poller = new DiagnosisPoller(new RecordingClock(), notes::add);
 
         poller.show(diagnosis, nodes);

@@ -59,7 +59,7 @@ class NodeHealthTrackerTest {
         respond(0, false);
         assertThat(told).endsWith(node(Health.UNHEALTHY, "it knows no leader"));
         respond(2, true);
-        assertThat(told).endsWith(node(Health.UNHEALTHY, "the database is full"));
+        assertThat(told).endsWith(node(Health.UNHEALTHY, "the NOSPACE alarm is raised"));
     }
 
     @Test

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class ExitErrorsTest {
+class LastRunScannerTest {
 
     private static final String HEAD = "2026-01-02T03:04:05.678Z [main] ";
     private static final String START = HEAD + "INFO NodeDaemon - turtled 0.2.0 (etcd API 3.5.30)";
@@ -16,7 +16,32 @@ class ExitErrorsTest {
     private static final String REMOVED = "the member has been permanently removed from the cluster";
 
     private static Optional<String> find(String... log) {
-        return ExitErrors.find(List.of(log), true).map(ExitError::message);
+        return scan(true, log).findExitError().map(ExitError::message);
+    }
+
+    private static LastRunScanner scan(boolean isOwnOutput, String... log) {
+        var scanner = new LastRunScanner(isOwnOutput);
+        List.of(log).forEach(scanner);
+        return scanner;
+    }
+
+    @Test
+    void aRareErrorTellsMoreThanAFrequentSymptom() {
+        var timeout = HEAD + "WARN Peer - a request timed out";
+        var scanner = scan(
+                true,
+                START,
+                HEAD + "WARN Peer - port 1 is odd",
+                HEAD + "WARN Peer - port 22 is odd",
+                timeout,
+                timeout,
+                timeout);
+        assertThat(scanner.findMostTellingError().map(LoggedError::describe))
+                .contains("its log has 2 times: port 22 is odd");
+        scanner.accept(HEAD + "WARN Tls - x509: certificate signed by unknown authority");
+        assertThat(scanner.findMostTellingError().map(LoggedError::kind)).contains(ExitError.Kind.TLS);
+        scanner.accept(START);
+        assertThat(scanner.findMostTellingError()).isEmpty();
     }
 
     @Test
@@ -55,7 +80,7 @@ class ExitErrorsTest {
         assertThat(find(START, HEAD + "ERROR Node - " + REMOVED, START)).isEmpty();
         assertThat(find(START, HEAD + "ERROR Api - a range could not be sent", STOP))
                 .isEmpty();
-        assertThat(ExitErrors.find(List.of(START, "Stopped turtled.service."), false))
+        assertThat(scan(false, START, "Stopped turtled.service.").findExitError())
                 .isEmpty();
     }
 
@@ -71,9 +96,12 @@ class ExitErrorsTest {
             DAMAGED_DATA | etcdmain: wal: max entry size limit exceeded
             DAMAGED_DATA | panic: cannot use none as id
             DAMAGED_DATA | failed to open database: file size too small 5000
-            DISK_ERROR   | failed to open database: permission denied
+            DENIED       | failed to open database: permission denied
+            DENIED       | /data/member: Operation not permitted
+            OTHER        | listen tcp 127.0.0.2:80: bind: permission denied
             DISK_FULL    | failed to create WAL: no space left on device
-            OTHER        | failed to open WAL: fileutil: file already locked
+            OUT_OF_MEMORY | runtime/cgo: pthread_create failed: Resource temporarily unavailable
+            LOCKED       | failed to open WAL: fileutil: file already locked
             OTHER        | mkdir /proc/wal: no such file or directory
             OTHER        | discovery failed: cannot fetch cluster info from peer urls
             """)
