@@ -9,6 +9,7 @@ import java.util.Optional;
 
 /** What the host reveals about the terminal behind this process's standard streams. */
 public final class HostTerminal {
+    public static final int STDIN = 0;
     public static final int STDOUT = 1;
     public static final int STDERR = 2;
 

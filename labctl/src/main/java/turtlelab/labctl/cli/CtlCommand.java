@@ -24,6 +24,7 @@ import turtlelab.etcdctl.v3.V3Subcommand;
 import turtlelab.labctl.cert.CertSubject;
 import turtlelab.labctl.cli.membership.QuorumAddGuard;
 import turtlelab.labctl.cli.support.OptionValues;
+import turtlelab.labctl.cli.support.TargetNotice;
 import turtlelab.labctl.lab.FaultDaemonProcess;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.LiveLab;
@@ -42,6 +43,8 @@ import turtlelab.labctl.provider.LabFinder;
         description = {
             "Without --endpoints or ETCDCTL_ENDPOINTS it connects to the current lab,"
                     + " and refuses if another program answers there.",
+            "Without a lab it says so and connects to 127.0.0.1:2379, as etcdctl does."
+                    + " At a terminal it asks before it changes anything there.",
             "In a TLS lab it presents root's certificate, unless another is given.",
             "On a lab, `snapshot save` reads from the leader.",
             "A flag overrides its ETCDCTL_ variable, and --seat or LAB_SEAT" + " overrides ETCDCTL_ENDPOINTS.",
@@ -64,10 +67,8 @@ final class CtlCommand {
     private static final String ENDPOINTS = "ETCDCTL_ENDPOINTS";
     private static final Set<String> ENDPOINT_VARIABLES =
             Set.of(ENDPOINTS, "ETCDCTL_ENDPOINT", "ETCDCTL_PEERS", "ETCDCTL_DISCOVERY_SRV");
+    private static final Set<String> V2_VARIABLES = Set.of("ETCDCTL_ENDPOINT", "ETCDCTL_PEERS");
     private static final Set<String> ENDPOINT_FLAGS = Set.of("endpoints", "endpoint", "peers", "discovery-srv");
-
-    private static final Set<String> OFFLINE =
-            Set.of("v3 help", "v3 version", "v3 snapshot status", "v3 snapshot restore");
 
     /** In lab time; longer than a node's own request timeout. */
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
@@ -81,31 +82,72 @@ final class CtlCommand {
 
     private CtlCommand() {}
 
-    /** The environment, with the lab's endpoints if there is a lab and no others are given. */
+    /**
+     * The environment, with the lab's endpoints if no others are given. It says so if the command goes anywhere else
+     * than to a lab in the current folder.
+     */
     static Map<String, String> environment(CliSession session, List<String> args) {
         var env = new HashMap<>(session.environment());
         if (session.seat().isPresent()) {
             env.keySet().removeAll(ENDPOINT_VARIABLES); // they may be those of another seat
         }
         var line = parse(args, env);
-        line.ifPresent(it -> it.flags().values().keySet().forEach(flag -> env.remove(GlobalFlags.variable(flag))));
+        line.ifPresent(it -> removeIgnored(env, it));
         if (EtcdctlMain.calls(args, V3Subcommand.SNAPSHOT_SAVE)
                 && env.getOrDefault(ENDPOINTS, "").contains(",")) {
             LabFinder.findIn(session).ifPresent(it -> env.remove(ENDPOINTS, it.endpoints())); // as `labctl env` sets it
         }
-        boolean namesEndpoints = line.filter(it -> ENDPOINT_FLAGS.stream().anyMatch(it.flags()::has))
-                .isPresent();
-        if (env.keySet().stream().anyMatch(ENDPOINT_VARIABLES::contains) || namesEndpoints) {
+        if (env.keySet().stream().anyMatch(ENDPOINT_VARIABLES::contains)
+                || line.filter(CtlCommand::namesEndpoints).isPresent()) {
             return env;
         }
+        var effect = line.map(CtlEffect::of).orElse(CtlEffect.NONE);
         var lab = LabFinder.findIn(session);
-        if (lab.isPresent() && line.filter(it -> OFFLINE.contains(it.command())).isEmpty()) {
-            new ClusterProbe(lab.get()).requireOwnEndpoints();
+        if (lab.isPresent()) {
+            env.put(ENDPOINTS, OptionValues.url(endpointsOf(lab.get(), session, args, effect)));
+            return env;
         }
-        lab.map(it -> EtcdctlMain.calls(args, V3Subcommand.SNAPSHOT_SAVE) ? snapshotSource(it) : it.endpoints())
-                .or(() -> session.seat().map(it -> it.serviceAddress(Ports.STANDARD.client())))
-                .ifPresent(it -> env.put(ENDPOINTS, OptionValues.url(it)));
+        var ofSeat = session.seat().map(it -> it.serviceAddress(Ports.STANDARD.client()));
+        ofSeat.ifPresent(it -> env.put(ENDPOINTS, OptionValues.url(it)));
+        if (effect != CtlEffect.NONE) {
+            var address = ofSeat.orElse(isV2(line.orElseThrow()) ? "127.0.0.1:2379 or 4001" : "127.0.0.1:2379");
+            new TargetNotice(session).announceDefault(folder(session), address, effect == CtlEffect.CHANGE);
+        }
         return env;
+    }
+
+    /** Removes the variables that a flag overrides, and those of endpoints that etcdctl would pass over. */
+    private static void removeIgnored(Map<String, String> env, EtcdctlLine line) {
+        line.flags().values().keySet().forEach(flag -> env.remove(GlobalFlags.variable(flag)));
+        ENDPOINT_VARIABLES.forEach(it -> env.remove(it, ""));
+        if (!isV2(line)) {
+            env.keySet().removeAll(V2_VARIABLES);
+        }
+    }
+
+    private static boolean namesEndpoints(EtcdctlLine line) {
+        var flags = line.flags();
+        if (ENDPOINT_FLAGS.stream().anyMatch(it -> !flags.text(it, "").isEmpty())) {
+            return true;
+        }
+        if (flags.has("endpoints") && isV2(line)) { // v2 would take its default, while v3 reports the mistake itself
+            throw OptionValues.invalid("--endpoints is empty: name a server, or leave it out to use the lab");
+        }
+        return flags.has("endpoints");
+    }
+
+    private static boolean isV2(EtcdctlLine line) {
+        return line.command().startsWith("v2 ");
+    }
+
+    private static String endpointsOf(LiveLab lab, CliSession session, List<String> args, CtlEffect effect) {
+        if (effect == CtlEffect.CHANGE) {
+            new TargetNotice(session).announceFolder(lab.folder());
+        }
+        if (effect != CtlEffect.NONE) {
+            new ClusterProbe(lab).requireOwnEndpoints();
+        }
+        return EtcdctlMain.calls(args, V3Subcommand.SNAPSHOT_SAVE) ? snapshotSource(lab) : lab.endpoints();
     }
 
     /** A snapshot is of one node, and the leader has applied most. */

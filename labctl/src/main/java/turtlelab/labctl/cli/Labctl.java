@@ -239,14 +239,20 @@ public final class Labctl implements CliSession.Source, CommandInterpreter {
 
     /** Updates the lab registry after any command, since even a failed one may change its lab. */
     private int runAndRegister(CommandLine.ParseResult parsed) {
+        var command = parsed.asCommandLineList().getLast();
+        var labs = command.getMixins().values().stream()
+                .filter(LabOptions.class::isInstance)
+                .map(LabOptions.class::cast)
+                .toList();
         try {
+            if (isTopLevel) {
+                labs.forEach(lab -> LabChanges.announce(command.getParseResult(), lab));
+            }
             return new CommandLine.RunLast().execute(parsed);
         } finally {
-            for (var mixin : parsed.asCommandLineList().getLast().getMixins().values()) {
-                if (mixin instanceof LabOptions lab) {
-                    lab.updateRegistry();
-                    RoomAgent.afterCommand(parsed.subcommand().commandSpec().name(), isTopLevel, lab);
-                }
+            for (var lab : labs) {
+                lab.updateRegistry();
+                RoomAgent.afterCommand(parsed.subcommand().commandSpec().name(), isTopLevel, lab);
             }
         }
     }

@@ -35,6 +35,9 @@ public record CliSession(
     /** Where services listen without a seat. */
     public static final String LOCALHOST = "127.0.0.1";
 
+    /** The variable in which a node's machine describes itself. */
+    static final String MACHINE_NOTE = "TURTLE_MACHINE_NOTE";
+
     private static final String ELECTION_TIMEOUT = "election-timeout";
 
     /** The same run on a seat. */
@@ -74,6 +77,11 @@ public record CliSession(
             return lab;
         }
         return lab.withSettings(lab.settings().with(ELECTION_TIMEOUT, "5000"));
+    }
+
+    /** Whether labctl runs inside the machine of a node, whose lab is on the host. */
+    public boolean isInsideMachine() {
+        return environment.containsKey(MACHINE_NOTE);
     }
 
     /** Where this run's services listen. */

@@ -27,9 +27,7 @@ public record LabFinder(CliSession session, LabLocation location, Optional<Strin
     /** The session's existing lab. Unlike {@link #find}, it reads no lab file where nothing was created. */
     public static Optional<LiveLab> findIn(CliSession session) {
         var finder = in(session);
-        boolean exists = finder.location.folder().isRecorded()
-                || finder.location.machines().isPresent();
-        return exists ? finder.find() : Optional.empty();
+        return finder.location.hasLab() ? finder.find() : Optional.empty();
     }
 
     /** The existing lab; throws a {@link LabException} if there is none. */
@@ -44,7 +42,7 @@ public record LabFinder(CliSession session, LabLocation location, Optional<Strin
 
     /** Refuses the default lab inside a node's machine, where the user means the lab that the machine belongs to. */
     public void requireHost() {
-        var note = session.environment().get("TURTLE_MACHINE_NOTE");
+        var note = session.environment().get(CliSession.MACHINE_NOTE);
         if (note != null
                 && !location.hasFile()
                 && driver.isEmpty()

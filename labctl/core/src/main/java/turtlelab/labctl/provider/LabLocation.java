@@ -34,6 +34,11 @@ public record LabLocation(Path file, boolean isNamed, Optional<Seat> seat) {
         return LabFile.exists(file);
     }
 
+    /** Whether a lab was created here, by labctl or by Vagrant. */
+    public boolean hasLab() {
+        return folder().isRecorded() || machines().isPresent();
+    }
+
     public LabFolder folder() {
         return LabFolder.beside(file, seat);
     }

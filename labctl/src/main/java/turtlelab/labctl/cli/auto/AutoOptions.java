@@ -6,12 +6,14 @@ import picocli.CommandLine.Option;
 import turtlelab.labctl.auto.AutoClusterClient;
 import turtlelab.labctl.cli.support.EndpointsOption;
 import turtlelab.labctl.cli.support.LabOptions;
+import turtlelab.labctl.cli.support.TargetNotice;
+import turtlelab.labctl.lab.Ports;
 
-/** The options that select the cluster and the output format. */
+/**
+ * The options that select the cluster and the output format. Without a lab, the default is a first host that was
+ * started with the default flags.
+ */
 final class AutoOptions {
-    /** The client URL of a first host that was started with the default flags. */
-    private static final String FIRST_HOST = "http://%s:2379";
-
     @Mixin
     private final EndpointsOption endpoints = new EndpointsOption();
 
@@ -22,10 +24,19 @@ final class AutoOptions {
         return json;
     }
 
+    /** The cluster, for a command that only reads. */
     AutoClusterClient cluster(LabOptions lab) {
+        return cluster(lab, false);
+    }
+
+    AutoClusterClient cluster(LabOptions lab, boolean changes) {
         var urls = endpoints.orThoseOf(lab);
+        var firstHost = lab.session().host() + ":" + Ports.STANDARD.client();
+        if (urls.isEmpty()) {
+            new TargetNotice(lab.session()).announceDefault(lab.folder(), firstHost, changes);
+        }
         return new AutoClusterClient(
-                urls.isEmpty() ? List.of(FIRST_HOST.formatted(lab.session().host())) : urls,
+                urls.isEmpty() ? List.of("http://" + firstHost) : urls,
                 EndpointsOption.credentialsFor(urls, lab::find, lab.session().environment()));
     }
 }

@@ -33,7 +33,7 @@ final class AutoPauseCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         var reason = words.isEmpty() ? "by hand" : String.join(" ", words);
-        options.cluster(lab).pause(reason);
+        options.cluster(lab, true).pause(reason);
         run.printErr("paused: " + reason);
         return ExitCodes.OK;
     }

@@ -24,7 +24,7 @@ final class AutoResumeCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        options.cluster(lab).resume();
+        options.cluster(lab, true).resume();
         run.printErr("resumed");
         return ExitCodes.OK;
     }

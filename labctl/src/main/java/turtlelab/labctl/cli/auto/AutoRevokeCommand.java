@@ -28,7 +28,7 @@ final class AutoRevokeCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        var cluster = options.cluster(lab);
+        var cluster = options.cluster(lab, true);
         var name = host.validated(cluster);
         cluster.revoke(name);
         run.printErr("%s is barred from membership; `labctl auto volunteer %s` undoes that".formatted(name, name));

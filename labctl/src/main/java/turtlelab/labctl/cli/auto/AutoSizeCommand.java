@@ -35,7 +35,7 @@ final class AutoSizeCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        var cluster = options.cluster(lab);
+        var cluster = options.cluster(lab, wanted.isPresent());
         if (wanted.isPresent()) {
             var refusal = IdealSize.validationError(wanted.get());
             if (refusal.isPresent()) {

@@ -27,7 +27,7 @@ final class AutoVolunteerCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        var cluster = options.cluster(lab);
+        var cluster = options.cluster(lab, true);
         cluster.volunteer(host.validated(cluster));
         run.printErr(host.validated(cluster) + " may be a member");
         return ExitCodes.OK;

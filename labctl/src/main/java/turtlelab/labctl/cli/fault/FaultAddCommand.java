@@ -1,9 +1,5 @@
 package turtlelab.labctl.cli.fault;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import java.io.BufferedReader;
-import java.io.InputStreamReader;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +10,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import turtlelab.common.base.Json;
+import turtlelab.labctl.cli.support.Confirmation;
 import turtlelab.labctl.cli.support.FaultPrinter;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.fault.FaultStore;
@@ -157,15 +154,6 @@ final class FaultAddCommand implements Callable<Integer> {
     }
 
     private boolean confirm(String warning) {
-        var streams = options.session().streams();
-        if (!options.session().terminal().live()) {
-            return false;
-        }
-        streams.err().print(warning + " Continue? [y/N] ");
-        streams.err().flush();
-        return new BufferedReader(new InputStreamReader(streams.in(), UTF_8))
-                .lines()
-                .limit(1)
-                .anyMatch(it -> it.matches("(?i)\\s*y(es)?\\s*"));
+        return options.session().terminal().live() && new Confirmation(options.session()).ask(warning);
     }
 }
