@@ -14,7 +14,10 @@ import turtlelab.features.abilities.RunProcesses;
 import turtlelab.features.lab.ScenarioLab;
 import turtlelab.features.lab.ScenarioLabHolder;
 import turtlelab.features.lab.ScenarioWarnings;
+import turtlelab.labctl.fault.NodeSelector;
 import turtlelab.labctl.fault.schedule.ApplicationScript;
+import turtlelab.labctl.provider.NodeNames;
+import turtlelab.labctl.render.ProgressReporter;
 import turtlelab.labctl.timeline.Timeline;
 
 /** The Cucumber parameter types of the steps, and the operator actor. */
@@ -34,10 +37,20 @@ public final class StepParameters {
         return OnStage.stage().shineSpotlightOn(name);
     }
 
-    /** A node of the current lab, or one that a step adds. */
+    /** A node of the current lab by its name or role, or one that a step adds. */
     @ParameterType(NAME)
-    public NodeSpec turtle(String name) {
+    public NodeSpec turtle(String name) throws InterruptedException {
+        if (selector().isRole(name)) {
+            return selector().selectOne(name);
+        }
+        if (!theLab().live().spec().nodeNames().contains(name)) {
+            NodeNames.requireUsable(name);
+        }
         return theLab().turtle(name);
+    }
+
+    private static NodeSelector selector() {
+        return new NodeSelector(theLab().live(), ProgressReporter.silent());
     }
 
     /** The name of a background process. */
@@ -52,10 +65,13 @@ public final class StepParameters {
         return List.of(names.split(",? and |, ", -1));
     }
 
-    /** One node or all, as a fault names them. */
+    /** A node, a role or the whole lab, as a fault names them. */
     @ParameterType("the lab|the cluster|" + NAME)
-    public String target(String words) {
-        return words.startsWith("the ") ? "all" : turtle(words).name();
+    public String target(String words) throws InterruptedException {
+        if (words.startsWith("the ")) {
+            return "all";
+        }
+        return selector().isRole(words) ? words : turtle(words).name();
     }
 
     /** A time that is not scaled. */

@@ -126,7 +126,7 @@ public final class FaultInjector {
     }
 
     private Fault addLocked(FaultSpec spec, boolean force, UnaryOperator<Fault> modifier) throws InterruptedException {
-        var preflight = new FaultPreflight(lab, store.effective());
+        var preflight = new FaultPreflight(lab, store.effective(), progress);
         int id = store.read().lastId() + 1;
         var fault = modifier.apply(preflight.resolver(spec).fault(spec, id, FaultStore.now()));
         if (!force && !spec.isForced()) {
@@ -149,7 +149,7 @@ public final class FaultInjector {
      */
     private void restartUntraceable(FaultSpec spec, boolean force) throws InterruptedException {
         for (int left = lab.spec().nodes().size(); left > 0; left--) {
-            var node = new FaultPreflight(lab, store.effective()).findUntraceable(spec, force);
+            var node = new FaultPreflight(lab, store.effective(), progress).findUntraceable(spec, force);
             if (node.isEmpty()) {
                 return;
             }

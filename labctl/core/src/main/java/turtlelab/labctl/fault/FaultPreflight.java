@@ -1,11 +1,8 @@
 package turtlelab.labctl.fault;
 
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import turtlelab.common.base.Deadline;
@@ -25,44 +22,22 @@ import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.status.ClusterProbe;
 import turtlelab.labctl.lab.status.LabMembership;
 import turtlelab.labctl.lab.status.LabStatus;
-import turtlelab.labctl.lab.status.MemberReport;
 import turtlelab.labctl.lab.status.NodeReport;
+import turtlelab.labctl.render.ProgressReporter;
 
 /**
  * The checks before a fault is injected: which nodes its roles refer to, and whether a quorum
  * remains.
  */
-record FaultPreflight(LiveLab lab, EffectiveFaults active) {
+record FaultPreflight(LiveLab lab, EffectiveFaults active, ProgressReporter progress) {
 
-    private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(20);
     private static final Duration REJOIN_TIMEOUT = Duration.ofSeconds(10);
 
-    /** Only members get roles. Running voters without a fault come first. */
     TargetResolver resolver(FaultSpec spec) throws InterruptedException {
-        var names = lab.spec().nodes().stream().map(NodeSpec::name);
-        var clients = new ClientEndpoints(lab).names();
-        if (!spec.needsLeader()) {
-            return new TargetResolver(names.toList(), clients);
-        }
-        var status = awaitLeader();
-        var running = running(status);
-        var leader = status.leader().orElseThrow().node().name();
-        var affected = active.nodes(_ -> true);
-
-        var named = spec.groups().stream().flatMap(List::stream).toList();
-        Predicate<String> member = name -> status.members().isEmpty()
-                || status.member(lab.spec().node(name)).isPresent();
-        Predicate<String> voter = name -> status.member(lab.spec().node(name))
-                .filter(MemberReport::isVoter)
-                .isPresent();
+        var names = lab.spec().nodeNames();
         return new TargetResolver(
-                names.filter(member.or(named::contains))
-                        .sorted(Comparator.comparing((String it) -> !it.equals(leader))
-                                .thenComparing(it -> !voter.test(it))
-                                .thenComparing(it -> !running.contains(it))
-                                .thenComparing(affected::contains))
-                        .toList(),
-                clients);
+                spec.needsLeader(names) ? new NodeSelector(lab, progress).rank(spec.names(), active) : names,
+                new ClientEndpoints(lab).names());
     }
 
     /** A target of this disk fault that has to restart first. Throws if the fault would be refused after that. */
@@ -84,19 +59,6 @@ record FaultPreflight(LiveLab lab, EffectiveFaults active) {
                             .formatted(target.orElseThrow().name()));
         }
         return target.map(NodeSpec::name);
-    }
-
-    private LabStatus awaitLeader() throws InterruptedException {
-        var deadline = Deadline.in(ELECTION_TIMEOUT, lab.time());
-        var status = new ClusterProbe(lab).probeRoles();
-        while (status.leader().isEmpty()) {
-            if (running(status).isEmpty() || deadline.isOver()) {
-                throw LabException.unhealthy("there is no leader: name the nodes, or see `labctl status`");
-            }
-            lab.time().pause(Duration.ofMillis(100));
-            status = new ClusterProbe(lab).probeRoles();
-        }
-        return status;
     }
 
     /**
@@ -174,17 +136,7 @@ record FaultPreflight(LiveLab lab, EffectiveFaults active) {
                 .formatted(fault.words(), left, voters, quorum, damages ? " Data may be lost permanently." : ""));
     }
 
-    /** A throttled node is paused only part of the time. */
     private List<String> running(LabStatus status) {
-        var names = new ArrayList<String>();
-        for (var report : status.reports()) {
-            var name = report.node().name();
-            if (report.process()
-                    .filter(it -> !it.paused() || active.throttleRatio(name) > 0)
-                    .isPresent()) {
-                names.add(name);
-            }
-        }
-        return names;
+        return NodeSelector.running(status, active);
     }
 }

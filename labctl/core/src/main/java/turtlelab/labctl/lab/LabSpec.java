@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.local.LocalDriver;
@@ -96,9 +95,13 @@ public record LabSpec(
                 : ports;
     }
 
+    public List<String> nodeNames() {
+        return nodes.stream().map(NodeSpec::name).toList();
+    }
+
     /** The node names, separated by commas. */
     public String names() {
-        return nodes.stream().map(NodeSpec::name).collect(Collectors.joining(", "));
+        return String.join(", ", nodeNames());
     }
 
     public LabSpec withDriver(String other) {

@@ -158,6 +158,9 @@ public final class LabProvider {
      * @param startDelay the time between adding the member and starting it
      */
     public NodeSpec add(String name, boolean asLearner, Duration startDelay) throws InterruptedException {
+        if (!name.isEmpty() && !lab.spec().nodeNames().contains(name)) {
+            NodeNames.requireUsable(name, lab);
+        }
         return new AddNodeAction(
                         lab, progress, new AddNodeAction.Options(asLearner, startDelay, timeout), this::diagnose)
                 .run(name);

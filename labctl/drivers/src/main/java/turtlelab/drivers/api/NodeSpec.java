@@ -24,7 +24,7 @@ public record NodeSpec(
     private static final Pattern BYTE = Pattern.compile("[0-9]{1,3}");
 
     public NodeSpec {
-        if (!NAME.matcher(name).matches()) {
+        if (!isValidName(name)) {
             throw new IllegalArgumentException(
                     "node name '%s': use a lower-case letter, then letters, digits and dashes".formatted(name));
         }
@@ -39,6 +39,11 @@ public record NodeSpec(
     /** A node with a loopback address of its own. */
     public NodeSpec(String name, String local, String vm) {
         this(name, local, vm, 0);
+    }
+
+    /** Whether the name fits a host name and a folder. */
+    public static boolean isValidName(String name) {
+        return NAME.matcher(name).matches();
     }
 
     public NodeSpec withName(String other) {

@@ -5,6 +5,7 @@ import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import turtlelab.labctl.cert.CertSubject;
 import turtlelab.labctl.cli.support.LabOptions;
+import turtlelab.labctl.cli.support.NodeArguments;
 import turtlelab.labctl.lab.LabCertificates;
 import turtlelab.labctl.provider.LabProvider;
 import turtlelab.labctl.render.ExitCodes;
@@ -25,7 +26,15 @@ import turtlelab.labctl.render.ExitCodes;
         },
         footer = {"%nExamples:", "  labctl up --tls", "  labctl certs show", "  labctl certs invalidate turtle2"})
 public final class CertsCommand {
-    static final String NAMES = "Certificates, nodes or users: turtle1-peer, turtle1, alice.";
+    static final String NAMES = "Certificates, nodes or users: turtle1-peer, turtle1, leader, alice.";
+
+    /** The certificates of these names. A role selects those of its nodes, unless a user has that name. */
+    static List<CertSubject> select(LabOptions options, LabCertificates certs, List<String> names)
+            throws InterruptedException {
+        var subjects = certs.subjects();
+        boolean areKnown = names.stream().allMatch(name -> subjects.stream().anyMatch(it -> it.matches(name)));
+        return certs.named(areKnown ? names : new NodeArguments(certs.lab(), options.session()).expandRoles(names));
+    }
 
     /** Changes certificates, copies them to the nodes, and prints the result. */
     static int change(

@@ -36,7 +36,7 @@ final class CertsInvalidateCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         var lab = options.planned(Optional.empty());
         var certs = new LabCertificates(lab);
-        var subjects = certs.named(names);
+        var subjects = CertsCommand.select(options, certs, names);
         if (defect == CertDefect.OTHER_HOST
                 && subjects.stream().anyMatch(it -> it.hosts().isEmpty())) {
             throw OptionValues.invalid("--as other-host: a client's certificate names no host; name a node");

@@ -33,7 +33,7 @@ final class CertsRenewCommand implements Callable<Integer> {
                 ? certs.subjects().stream()
                         .filter(it -> !lab.authority().hasRevoked(it))
                         .toList()
-                : certs.named(names);
+                : CertsCommand.select(options, certs, names);
         return CertsCommand.change(
                 options, certs, subjects, it -> lab.authority().renew(it, validity.duration()), "renewed");
     }

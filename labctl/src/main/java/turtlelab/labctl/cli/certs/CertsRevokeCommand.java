@@ -26,6 +26,7 @@ final class CertsRevokeCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         var lab = options.planned(Optional.empty());
         var certs = new LabCertificates(lab);
-        return CertsCommand.change(options, certs, certs.named(names), lab.authority()::revoke, "revoked");
+        return CertsCommand.change(
+                options, certs, CertsCommand.select(options, certs, names), lab.authority()::revoke, "revoked");
     }
 }

@@ -3,7 +3,6 @@ package turtlelab.labctl.cli.fault;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Parameters;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.cli.support.NodeArguments;
@@ -16,16 +15,22 @@ abstract class DaemonCommand implements Callable<Integer> {
     @Mixin
     private final LabOptions options = new LabOptions();
 
-    @Parameters(arity = "1..*", paramLabel = "NODE", description = "Names of nodes, or 'leader'.")
-    private List<String> names = List.of();
-
     @Override
     public final Integer call() throws InterruptedException {
         var lab = options.existing();
-        for (var node : NodeArguments.named(lab, names)) {
+        for (var node : new NodeArguments(lab, options.session()).selectOrAll(names())) {
             options.session().streams().err().println(node.name() + ": " + act(lab, node));
         }
+        describeRest(lab).forEach(options.session().streams().err()::println);
         return ExitCodes.OK;
+    }
+
+    /** The arguments that select the nodes. */
+    abstract List<String> names();
+
+    /** What the user should know about the other nodes afterwards. */
+    List<String> describeRest(LiveLab lab) throws InterruptedException {
+        return List.of();
     }
 
     /** Acts on one node, and returns a word or two for the user. */

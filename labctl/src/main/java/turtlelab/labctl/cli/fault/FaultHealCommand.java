@@ -7,7 +7,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import turtlelab.drivers.api.NodeSpec;
+import turtlelab.labctl.cli.support.IdleNodes;
 import turtlelab.labctl.cli.support.LabOptions;
+import turtlelab.labctl.cli.support.NodeArguments;
 import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.fault.ClientEndpoints;
 import turtlelab.labctl.fault.FaultStore;
@@ -47,6 +50,10 @@ final class FaultHealCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         var lab = options.existing();
+        if (args.equals(List.of("all"))) {
+            all = true;
+            args = List.of();
+        }
         var filter = isByName() ? named(lab) : numbered(new FaultStore(lab.faultDaemon()).read());
         if (lab.faultDaemon().hasDied()) {
             lab.faultDaemon().ensureRunning();
@@ -60,6 +67,12 @@ final class FaultHealCommand implements Callable<Integer> {
         if (healed.isEmpty()) {
             out.println(isByName() ? "No such fault is active." : "Nothing was left to heal.");
         }
+        var idle = IdleNodes.find(lab).describe();
+        if (!idle.isEmpty()) {
+            var err = options.session().streams().err();
+            err.println("Healing undoes faults, but not the commands kill, stop and pause.");
+            idle.forEach(err::println);
+        }
         return ExitCodes.OK;
     }
 
@@ -67,17 +80,21 @@ final class FaultHealCommand implements Callable<Integer> {
         return !args.stream().allMatch(it -> it.matches("[-+]?[0-9]{1,9}"));
     }
 
-    private Predicate<Fault> named(LiveLab lab) {
+    private Predicate<Fault> named(LiveLab lab) throws InterruptedException {
         if (all || args.size() != 2) {
             throw OptionValues.invalid(
                     "name numbers of `labctl fault list`, or one kind and one node: `labctl fault heal delay turtle1`");
         }
         var kind = FaultKind.parse(args.getFirst());
         var name = args.getLast();
-        var node = new ClientEndpoints(lab).names().contains(name)
-                ? name
-                : lab.spec().node(name).name();
-        return it -> it.kind() == kind && it.targets(node);
+        var selector = new NodeArguments(lab, options.session()).selector();
+        var targets = new ClientEndpoints(lab).names().contains(name)
+                ? List.of(name)
+                : selector.select(List.of(name)).stream().map(NodeSpec::name).toList();
+        // An incident is solved by finding its node, so a group must not heal a hidden fault.
+        return it -> it.kind() == kind
+                && (targets.size() == 1 || !it.hidden())
+                && targets.stream().anyMatch(it::targets);
     }
 
     private Predicate<Fault> numbered(FaultStore.Contents state) {

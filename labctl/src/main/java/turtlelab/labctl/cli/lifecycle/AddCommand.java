@@ -7,6 +7,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import turtlelab.labctl.cli.support.LabOptions;
+import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.cli.support.TimeoutOption;
 import turtlelab.labctl.provider.LabProvider;
 import turtlelab.labctl.render.ExitCodes;
@@ -40,6 +41,10 @@ public final class AddCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
+        if (name.matches("[0-9]+")) {
+            throw OptionValues.invalid(
+                    "'%s' cannot name a node. `labctl add` adds one node: run it once for each".formatted(name));
+        }
         var lab = options.existing();
         var session = options.session();
 

@@ -12,6 +12,7 @@ import turtlelab.common.text.Printable;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.cli.support.LabOptions;
+import turtlelab.labctl.cli.support.NodeArguments;
 import turtlelab.labctl.cli.support.NodeCountOption;
 import turtlelab.labctl.lab.BootstrapConfig;
 import turtlelab.labctl.lab.LabEngine;
@@ -43,7 +44,7 @@ public final class ConfigCommand implements Callable<Integer> {
     @Mixin
     private final NodeCountOption count = new NodeCountOption();
 
-    @Parameters(arity = "0..*", paramLabel = "NODE", description = "The nodes to show (default: all).")
+    @Parameters(arity = "0..*", paramLabel = "NODE", description = NodeArguments.HELP_OR_ALL)
     private List<String> names = List.of();
 
     @Option(
@@ -67,12 +68,10 @@ public final class ConfigCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() {
+    public Integer call() throws InterruptedException {
         var existing = reset.isEmpty() ? options.find() : Optional.of(options.existing());
         var lab = existing.orElseGet(() -> options.planned(count.value()));
-        var nodes = names.isEmpty()
-                ? lab.spec().nodes()
-                : names.stream().map(lab.spec()::node).distinct().toList();
+        var nodes = new NodeArguments(lab, options.session()).selectOrAll(names);
         if (!reset.isEmpty()) {
             nodes.forEach(it -> reset(lab.settings(it)));
             return ExitCodes.OK;

@@ -30,7 +30,7 @@ public final class ExecCommand implements Callable<Integer> {
     @Mixin
     private final LabOptions options = new LabOptions();
 
-    @Parameters(index = "0", paramLabel = "NODE", description = "Where to run it, or 'leader'.")
+    @Parameters(index = "0", paramLabel = "NODE", description = "Where to run it: a name, leader or follower.")
     private String name = "";
 
     @Parameters(index = "1..*", arity = "1..*", paramLabel = "COMMAND", description = "What to run.")
@@ -39,7 +39,7 @@ public final class ExecCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         var lab = options.existing();
-        var node = NodeArguments.named(lab, name);
+        var node = new NodeArguments(lab, options.session()).selector().selectOne(name);
         new ClusterProbe(lab).requireOwnEndpoints();
         var command = ShellCommand.of(withoutDashes(args)).with(environment(lab, node));
         return lab.driver().shell(node).attach(command, options.session().streams());

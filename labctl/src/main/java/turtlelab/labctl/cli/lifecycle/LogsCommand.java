@@ -40,13 +40,13 @@ public final class LogsCommand implements Callable<Integer> {
             description = "Begin with the last N lines (default: ${DEFAULT-VALUE}).")
     private int lines;
 
-    @Parameters(arity = "0..*", paramLabel = "NODE", description = "The nodes to show (default: all).")
+    @Parameters(arity = "0..*", paramLabel = "NODE", description = NodeArguments.HELP_OR_ALL)
     private List<String> names = List.of();
 
     @Override
     public Integer call() throws InterruptedException {
         var lab = options.existing();
-        var nodes = NodeArguments.named(lab, names);
+        var nodes = new NodeArguments(lab, options.session()).selectOrAll(names);
         if (follow) {
             InParallel.forEach(nodes, node -> follow(lab, node, printer(nodes, node)));
         } else {

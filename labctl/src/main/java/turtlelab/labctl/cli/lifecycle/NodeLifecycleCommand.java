@@ -26,10 +26,7 @@ abstract class NodeLifecycleCommand implements Callable<Integer> {
     @Mixin
     private final TimeoutOption timeout = new TimeoutOption();
 
-    @Parameters(
-            arity = "0..*",
-            paramLabel = "NODE",
-            description = "Names of nodes, or 'leader'; all when none is named.")
+    @Parameters(arity = "0..*", paramLabel = "NODE", description = NodeArguments.HELP_OR_ALL)
     private List<String> names = List.of();
 
     /**
@@ -44,7 +41,7 @@ abstract class NodeLifecycleCommand implements Callable<Integer> {
     @Override
     public final Integer call() throws InterruptedException {
         var lab = options.existing();
-        var nodes = NodeArguments.named(lab, names);
+        var nodes = new NodeArguments(lab, options.session()).selectOrAll(names);
         prepare(options, lab.spec(), nodes);
         try (var progress = options.session().progress(interruptHint)) {
             options.updateHeap(lab, progress);
@@ -61,6 +58,11 @@ abstract class NodeLifecycleCommand implements Callable<Integer> {
 
     final CliSession session() {
         return options.session();
+    }
+
+    /** Whether a role has selected nodes. */
+    final boolean usesRole(LiveLab lab) {
+        return names.stream().anyMatch(new NodeArguments(lab, session()).selector()::isRole);
     }
 
     /** Prints one line of the result. */

@@ -29,14 +29,14 @@ public final class ReplaceCommand implements Callable<Integer> {
     @Mixin
     private final TimeoutOption timeout = new TimeoutOption();
 
-    @Parameters(arity = "1..*", paramLabel = "NODE", description = "The nodes to replace, or 'leader'.")
+    @Parameters(arity = "1..*", paramLabel = "NODE", description = NodeArguments.HELP)
     private List<String> names = List.of();
 
     @Override
     public Integer call() throws InterruptedException {
         var lab = options.existing();
         var session = options.session();
-        var nodes = NodeArguments.named(lab, names);
+        var nodes = new NodeArguments(lab, options.session()).selectOrAll(names);
         var interruptHint = "`labctl replace %s` continues."
                 .formatted(nodes.stream().map(NodeSpec::name).collect(Collectors.joining(" ")));
         try (var progress = session.progress(interruptHint)) {

@@ -1,5 +1,6 @@
 package turtlelab.labctl.cli.lifecycle;
 
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -9,6 +10,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.labctl.cli.support.LabOptions;
+import turtlelab.labctl.cli.support.NodeArguments;
 import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.cli.support.SetOptions;
 import turtlelab.labctl.cli.support.ToolOffer;
@@ -73,7 +75,7 @@ public final class RestartCommand extends NodeLifecycleCommand {
     @Override
     void act(LiveLab lab, List<NodeSpec> nodes, ProgressReporter progress, Duration limit) throws InterruptedException {
         if (from != null || empty) {
-            new LabProvider(lab, progress, limit).recover(source(lab.spec(), nodes));
+            new LabProvider(lab, progress, limit).recover(source(lab, nodes));
             return;
         }
         SetOptions.warnings(change(lab.spec(), nodes), session().environment()).forEach(progress::note);
@@ -86,16 +88,20 @@ public final class RestartCommand extends NodeLifecycleCommand {
         return binary.applyTo(set.withSettings(lab, nodes), nodes, session());
     }
 
-    private RecoverySource source(LabSpec lab, List<NodeSpec> nodes) {
-        if ((empty && from != null) || set.isGiven() || binary.isGiven() || !nodes.containsAll(lab.nodes())) {
+    private RecoverySource source(LiveLab lab, List<NodeSpec> nodes) throws InterruptedException {
+        if ((empty && from != null)
+                || set.isGiven()
+                || binary.isGiven()
+                || !nodes.containsAll(lab.spec().nodes())) {
             throw OptionValues.invalid(
                     "--from and --empty act on all nodes: give one of them, without nodes, --set or a version");
         }
         if (from == null) {
             return new RecoverySource.Empty();
         }
-        return lab.nodes().stream().anyMatch(it -> it.name().equals(from))
-                ? new RecoverySource.Database(lab.node(from))
-                : new RecoverySource.Snapshot(session().folder().resolve(from));
+        var file = session().folder().resolve(from);
+        var selector = new NodeArguments(lab, session()).selector();
+        boolean isNode = lab.spec().nodeNames().contains(from) || (selector.isRole(from) && !Files.exists(file));
+        return isNode ? new RecoverySource.Database(selector.selectOne(from)) : new RecoverySource.Snapshot(file);
     }
 }

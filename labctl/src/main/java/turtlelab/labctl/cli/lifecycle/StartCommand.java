@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import turtlelab.drivers.api.NodeSpec;
+import turtlelab.labctl.cli.support.IdleNodes;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.cli.support.ToolOffer;
 import turtlelab.labctl.lab.LabSpec;
@@ -52,6 +53,9 @@ public final class StartCommand extends NodeLifecycleCommand {
         var mode = forceNewCluster ? StartOptions.Mode.FORCE_NEW_CLUSTER : StartOptions.Mode.NORMAL;
         var data = Optional.ofNullable(dataFrom).map(session().folder()::resolve);
         new LabProvider(lab, progress, limit).start(nodes, new StartOptions(mode, data));
+        if (usesRole(lab)) { // a role selects a running node first, so `start follower` need not undo `kill follower`
+            IdleNodes.find(lab).describeStopped().ifPresent(progress::note);
+        }
         print("endpoints: " + lab.endpoints());
     }
 }

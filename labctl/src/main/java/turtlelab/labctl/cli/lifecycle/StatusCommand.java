@@ -42,13 +42,13 @@ public final class StatusCommand implements Callable<Integer> {
     @Option(names = "--watch", description = "Refresh every second, until Ctrl-C.")
     private boolean watch;
 
-    @Parameters(arity = "0..*", paramLabel = "NODE", description = "The nodes to show (default: all).")
+    @Parameters(arity = "0..*", paramLabel = "NODE", description = NodeArguments.HELP_OR_ALL)
     private List<String> names = List.of();
 
     @Override
     public Integer call() throws InterruptedException {
         var lab = options.existing();
-        var nodes = NodeArguments.named(lab, names);
+        var nodes = new NodeArguments(lab, options.session()).selectOrAll(names);
         while (true) {
             var status = new ClusterProbe(lab).probe(nodes);
             print(lab, status, nodes);

@@ -1,6 +1,5 @@
 package turtlelab.labctl.cli.membership;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
@@ -56,7 +55,7 @@ public final class WhatIfCommand implements Callable<Integer> {
             index = "1..*",
             arity = "0..*",
             paramLabel = "NODE",
-            description = "The affected nodes, or 'leader'; none for add.")
+            description = NodeArguments.HELP + " None for add.")
     private List<String> names = List.of();
 
     @Option(names = "--learner", description = "Add as a learner.")
@@ -96,7 +95,11 @@ public final class WhatIfCommand implements Callable<Integer> {
                     status.split().get().cause() + ".",
                     provider.diagnose(status).fix());
         }
-        var verdict = verdict(new QuorumWhatIf(status), members(lab));
+        var members = new NodeArguments(lab, options.session()).expandRoles(names);
+        if (action == Action.remove && members.size() > 1) {
+            throw OptionValues.invalid("'%s' selects %d nodes: name one".formatted(named(), members.size()));
+        }
+        var verdict = verdict(new QuorumWhatIf(status), members);
         if (verdict instanceof QuorumVerdict.Refused(var sums, var fix)
                 && status.reports().stream().anyMatch(NodeReport::isCutOff)) {
             var diagnosis = provider.diagnose(status);
@@ -130,17 +133,5 @@ public final class WhatIfCommand implements Callable<Integer> {
             case remove -> whatIf.removing(members.getFirst());
             case add -> whatIf.adding(learner);
         };
-    }
-
-    /** The member names, with "leader" resolved to the current leader. */
-    private List<String> members(LiveLab lab) throws InterruptedException {
-        var resolved = new ArrayList<String>();
-        for (var name : names) {
-            resolved.add(
-                    name.equals(NodeArguments.LEADER)
-                            ? NodeArguments.named(lab, name).name()
-                            : name);
-        }
-        return resolved;
     }
 }

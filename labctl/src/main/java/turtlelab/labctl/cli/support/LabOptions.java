@@ -23,6 +23,7 @@ import turtlelab.labctl.provider.CliSession;
 import turtlelab.labctl.provider.LabFinder;
 import turtlelab.labctl.provider.LabLocation;
 import turtlelab.labctl.provider.LabProvider;
+import turtlelab.labctl.provider.NodeNames;
 import turtlelab.labctl.render.ProgressReporter;
 import turtlelab.labctl.teach.command.CommandInterpreter;
 import turtlelab.labctl.teach.command.LabWorkspace;
@@ -167,6 +168,9 @@ public final class LabOptions {
             }
             int nodes = lab.spec().nodes().size();
             NodeCountOption.check("%d nodes in %s".formatted(nodes, location().file()), nodes);
+            if (!location().hasLab()) {
+                lab.spec().nodeNames().forEach(NodeNames::requireUsable);
+            }
             if (!location().hasFile()) {
                 session().streams().err().println(DEFAULT_LAB);
             }

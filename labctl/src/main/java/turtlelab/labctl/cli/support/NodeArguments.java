@@ -1,43 +1,42 @@
 package turtlelab.labctl.cli.support;
 
-import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.drivers.exec.LabException;
+import turtlelab.labctl.fault.NodeSelector;
 import turtlelab.labctl.lab.LiveLab;
-import turtlelab.labctl.lab.status.ClusterProbe;
+import turtlelab.labctl.provider.CliSession;
+import turtlelab.labctl.render.ProgressReporter;
 
-/** A resolver of command-line names to the nodes of a lab. */
-public final class NodeArguments {
+/** The arguments with which a command selects nodes. */
+public record NodeArguments(LiveLab lab, CliSession session) {
 
-    /** The name that selects the current leader. */
-    public static final String LEADER = "leader";
+    /** The help of an argument that selects any number of nodes. */
+    public static final String HELP = "Names of nodes, or leader, follower, followers, all.";
 
-    private NodeArguments() {}
+    /** The same where it may be left out. */
+    public static final String HELP_OR_ALL = "Names of nodes, or leader, follower, followers, all (the default).";
 
-    /** The nodes of these names; all of the lab where none is named. */
-    public static List<NodeSpec> named(LiveLab lab, List<String> names) throws InterruptedException {
-        if (names.isEmpty()) {
-            return lab.spec().nodes();
-        }
-        var nodes = new ArrayList<NodeSpec>();
-        for (var name : names) {
-            nodes.add(named(lab, name));
-        }
-        return nodes.stream().distinct().toList();
+    /** The nodes of these names and roles; all of the lab where none is named. */
+    public List<NodeSpec> selectOrAll(List<String> words) throws InterruptedException {
+        return words.isEmpty() ? lab.spec().nodes() : selector().select(words);
     }
 
-    /** The node of this name, which may be {@link #LEADER}. */
-    public static NodeSpec named(LiveLab lab, String name) throws InterruptedException {
-        return name.equals(LEADER) ? leader(lab) : lab.spec().node(name);
+    /** The words with each role replaced by the names of its nodes, for a command that also takes other names. */
+    public List<String> expandRoles(List<String> words) throws InterruptedException {
+        var selector = selector();
+        if (words.stream().noneMatch(selector::isRole)) {
+            return words;
+        }
+        var known = words.stream()
+                .filter(it -> selector.isRole(it) || lab.spec().nodeNames().contains(it))
+                .toList();
+        var others = words.stream().filter(it -> !known.contains(it));
+        return Stream.concat(selector.select(known).stream().map(NodeSpec::name), others)
+                .toList();
     }
 
-    private static NodeSpec leader(LiveLab lab) throws InterruptedException {
-        return new ClusterProbe(lab)
-                .settle()
-                .leader()
-                .orElseThrow(
-                        () -> LabException.unhealthy("there is no leader: `labctl up` starts the nodes that are down"))
-                .node();
+    public NodeSelector selector() {
+        return new NodeSelector(lab, ProgressReporter.ofNotes(session.streams().err()::println));
     }
 }

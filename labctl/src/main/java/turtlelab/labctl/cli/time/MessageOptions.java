@@ -6,8 +6,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 import turtlelab.common.labclock.MessageKinds;
+import turtlelab.drivers.api.NodeSpec;
 import turtlelab.labctl.cli.support.OptionValues;
-import turtlelab.labctl.lab.LabSpec;
+import turtlelab.labctl.fault.NodeSelector;
 import turtlelab.labctl.slowmotion.MessageSelector;
 
 /** The options of {@code labctl time} that select held messages. */
@@ -51,20 +52,19 @@ final class MessageOptions {
         return all ? MessageSelector.Scope.ALL : MessageSelector.Scope.OLDEST;
     }
 
-    MessageSelector selector(List<String> arguments, LabSpec lab) {
+    MessageSelector selector(List<String> arguments, NodeSelector selector) throws InterruptedException {
         for (var kind : kinds) {
             if (!MessageKinds.ALL.contains(kind)) {
                 throw OptionValues.invalid(
                         "--kind %s: use one of %s".formatted(kind, String.join(", ", MessageKinds.ALL)));
             }
         }
-        return new MessageSelector(number(arguments), nodes(from, lab), nodes(to, lab), kinds);
+        return new MessageSelector(number(arguments), nodes(from, selector), nodes(to, selector), kinds);
     }
 
-    private List<String> nodes(List<String> named, LabSpec lab) {
-        return Stream.concat(named.stream(), among.stream())
-                .map(it -> lab.node(it).name())
-                .toList();
+    private List<String> nodes(List<String> named, NodeSelector selector) throws InterruptedException {
+        var words = Stream.concat(named.stream(), among.stream()).toList();
+        return selector.select(words).stream().map(NodeSpec::name).toList();
     }
 
     private Optional<Long> number(List<String> arguments) {

@@ -12,7 +12,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import turtlelab.common.labclock.ClockSpeed;
 import turtlelab.labctl.cli.support.LabOptions;
+import turtlelab.labctl.cli.support.NodeArguments;
 import turtlelab.labctl.cli.support.OptionValues;
+import turtlelab.labctl.fault.NodeSelector;
 import turtlelab.labctl.render.ExitCodes;
 import turtlelab.labctl.slowmotion.TimeController;
 
@@ -91,15 +93,13 @@ public final class TimeCommand implements Callable<Integer> {
     private Step step() {
         var name = Objects.requireNonNullElse(action, "");
         if (name.equals("deliver") || name.equals("go")) {
-            return control ->
-                    control.deliver(messages.selector(arguments, control.lab().spec()), messages.scope());
+            return control -> control.deliver(messages.selector(arguments, nodesOf(control)), messages.scope());
         }
         if (name.equals("drop") || name.equals("lose")) {
             if (arguments.isEmpty() && !messages.isGiven()) {
                 throw OptionValues.invalid("drop which message? " + MessageOptions.LIST_HINT);
             }
-            return control ->
-                    control.drop(messages.selector(arguments, control.lab().spec()), messages.scope());
+            return control -> control.drop(messages.selector(arguments, nodesOf(control)), messages.scope());
         }
         if (messages.isGiven()) {
             throw OptionValues.invalid("only `time deliver` and `time drop` select messages");
@@ -122,8 +122,11 @@ public final class TimeCommand implements Callable<Integer> {
         if (arguments.isEmpty()) {
             throw OptionValues.invalid("name the node that times out: `labctl time timeout NODE`");
         }
-        return control -> control.expireTimers(
-                arguments.stream().map(control.lab().spec()::node).toList());
+        return control -> control.expireTimers(nodesOf(control).select(arguments));
+    }
+
+    private NodeSelector nodesOf(TimeController control) {
+        return new NodeArguments(control.lab(), options.session()).selector();
     }
 
     private static Step setting(String action) {

@@ -169,10 +169,14 @@ public record FaultSpec(
         return options.containsKey("clients");
     }
 
-    /** Whether resolving it requires the current leader. */
-    public boolean needsLeader() {
-        return (kind.isLinkFault() && groups.isEmpty())
-                || groups.stream().flatMap(List::stream).anyMatch(Set.of("leader", "follower", "followers")::contains);
+    /** Whether resolving it in a lab of these nodes requires the current leader. */
+    public boolean needsLeader(List<String> nodes) {
+        return (kind.isLinkFault() && groups.isEmpty()) || TargetResolver.needsLeader(names(), nodes);
+    }
+
+    /** The names and roles in all its groups. */
+    public List<String> names() {
+        return groups.stream().flatMap(List::stream).toList();
     }
 
     /** The fault as it can be parsed again, without {@code for} and {@code force}. */

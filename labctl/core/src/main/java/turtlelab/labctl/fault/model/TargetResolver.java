@@ -13,12 +13,31 @@ import turtlelab.labctl.fault.relay.RelayLink;
  */
 public record TargetResolver(List<String> nodes, List<String> clients) {
 
-    static final List<String> ROLES = List.of("leader", "follower", "followers", "all", "rest");
+    /** The words that select nodes. A node of an earlier release may have one as its name, which then wins. */
+    public static final List<String> ROLES = List.of("leader", "follower", "followers", "all", "rest");
+
+    private static final List<String> RAFT_ROLES = List.of("leader", "follower", "followers");
     private static final List<List<String>> ALL = List.of(List.of("all"));
 
     /** A resolver for a lab without named clients. */
     public TargetResolver(List<String> nodes) {
         this(nodes, List.of());
+    }
+
+    /** Whether the word is a role, and not the name of one of these nodes. */
+    public static boolean isRole(String word, List<String> nodes) {
+        return ROLES.contains(word) && !nodes.contains(word);
+    }
+
+    /** Whether one of the words has a meaning only while there is a leader. */
+    public static boolean needsLeader(List<String> words, List<String> nodes) {
+        return words.stream().anyMatch(it -> RAFT_ROLES.contains(it) && isRole(it, nodes));
+    }
+
+    /** The nodes of these names and roles, each once, in the order of the words. */
+    public List<String> select(List<String> words) {
+        var rest = restOf(words);
+        return words.stream().flatMap(it -> expand(it, rest)).distinct().toList();
     }
 
     /** Throws {@link InvalidFaultException} for a name that is no node, client or role. */
@@ -79,17 +98,13 @@ public record TargetResolver(List<String> nodes, List<String> clients) {
             case HALVES -> List.of(nodes.subList(0, half), nodes.subList(half, nodes.size()));
             case BRIDGE -> List.of(nodes.subList(0, half + 1), nodes.subList(half, nodes.size()));
             case RING -> List.of(nodes);
-            case PARTITION -> resolved(named.size() == 1 ? List.of(named.getFirst(), List.of("rest")) : named);
+            case PARTITION -> resolved(named.size() == 1 ? List.of(named.getFirst(), restOf(named.getFirst())) : named);
             default -> resolved(named);
         };
     }
 
     private List<List<String>> resolved(List<List<String>> groups) {
-        var named = groups.stream()
-                .flatMap(List::stream)
-                .flatMap(it -> expand(it, List.of()))
-                .toList();
-        var rest = nodes.stream().filter(it -> !named.contains(it)).toList();
+        var rest = restOf(groups.stream().flatMap(List::stream).toList());
         return groups.stream()
                 .map(group -> group.stream()
                         .flatMap(it -> expand(it, rest))
@@ -99,7 +114,15 @@ public record TargetResolver(List<String> nodes, List<String> clients) {
                 .toList();
     }
 
+    private List<String> restOf(List<String> words) {
+        var named = words.stream().flatMap(it -> expand(it, List.of())).toList();
+        return nodes.stream().filter(it -> !named.contains(it)).toList();
+    }
+
     private Stream<String> expand(String name, List<String> rest) {
+        if (nodes.contains(name)) {
+            return Stream.of(name);
+        }
         return switch (name) {
             case "leader" -> nodes.stream().limit(1);
             case "follower" -> nodes.stream().skip(1).limit(1);
