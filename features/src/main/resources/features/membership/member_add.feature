@@ -41,6 +41,16 @@ Feature: A cluster grows by adding members
       Then the cluster has 2 voting members
       And within 10 seconds Ada reads "one" = "uno" at turtle2
 
+  Rule: A cluster shrinks again without losing a key
+
+    Scenario: labctl remove takes out the leader
+      Given a lab that has grown from 1 turtle to 3, one member at a time
+      And Ada has put "one" = "uno"
+      When labctl removes leader
+      Then the cluster has 2 voting members
+      And within 10 seconds a put of "two" = "dos" by Ada is acknowledged
+      And within 10 seconds everything that Ada put is readable at every turtle
+
   Rule: A cluster of five tolerates any two failures
 
     Scenario Outline: <one> and <other> are killed

@@ -1,6 +1,7 @@
 package turtlelab.common.client;
 
 import java.util.Optional;
+import java.util.function.Supplier;
 import turtlelab.common.base.SocketUrl;
 import turtlelab.common.tls.Tls;
 
@@ -9,13 +10,31 @@ import turtlelab.common.tls.Tls;
  *
  * @param peerTls for the peer ports, which may have another CA
  * @param prefersTls whether an endpoint without a scheme uses TLS
+ * @param userTls a certificate that names a user, for the membership changes of a client without a login
  */
-public record ClientCredentials(Tls tls, Tls peerTls, boolean prefersTls, Optional<Login> login) {
+public record ClientCredentials(
+        Tls tls, Tls peerTls, boolean prefersTls, Optional<Login> login, Supplier<Tls> userTls) {
+
+    private static final Supplier<Tls> NO_USER = () -> Tls.NONE;
+
     public static final ClientCredentials NONE = of(Tls.NONE, Optional.empty());
+
+    public ClientCredentials(Tls tls, Tls peerTls, boolean prefersTls, Optional<Login> login) {
+        this(tls, peerTls, prefersTls, login, NO_USER);
+    }
 
     /** Uses one certificate for both ports. */
     public static ClientCredentials of(Tls tls, Optional<Login> login) {
         return new ClientCredentials(tls, tls, !tls.equals(Tls.NONE), login);
+    }
+
+    public ClientCredentials withPeerTls(Tls other, boolean isPreferred) {
+        return new ClientCredentials(tls, other, isPreferred, login, userTls);
+    }
+
+    /** The same with a user's certificate, which is read only when a request needs it. */
+    public ClientCredentials withUser(Supplier<Tls> certificate) {
+        return new ClientCredentials(tls, peerTls, prefersTls, login, certificate);
     }
 
     /** An endpoint with its scheme. */

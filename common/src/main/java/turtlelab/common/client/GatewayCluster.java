@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 import turtlelab.common.base.IoErrors;
 import turtlelab.common.base.Json;
 import turtlelab.common.http.SimpleHttp;
+import turtlelab.common.tls.Tls;
 import turtlelab.common.tls.TlsErrors;
 
 /**
@@ -168,10 +169,7 @@ public final class GatewayCluster {
         @Nullable IOException last = null;
         for (var url : clientUrls()) {
             try {
-                return sendAsUser(
-                        url,
-                        SimpleHttp.Request.postJson(url + path, Json.write(body))
-                                .repeatable(repeatable));
+                return sendAsUser(url, path, Json.write(body), repeatable);
             } catch (IOException e) {
                 failures.add(url + ": " + TlsErrors.describe(e).orElse(IoErrors.describe(e)));
                 last = e;
@@ -191,16 +189,25 @@ public final class GatewayCluster {
         throw new UnreachableException(String.join("; ", failures), last);
     }
 
-    private JsonNode sendAsUser(String url, SimpleHttp.Request request) throws IOException, GatewayException {
+    private JsonNode sendAsUser(String url, String path, String body, boolean repeatable)
+            throws IOException, GatewayException {
+        var request = SimpleHttp.Request.postJson(url + path, body).repeatable(repeatable);
         var login = config.credentials().login();
         try {
             return read(
                     config.http().send(request.withToken(login.map(Login::token).orElse(""))));
         } catch (GatewayException e) {
-            if (login.isEmpty() || !Login.isTokenError(e.getMessage())) {
+            if (!Login.isTokenError(e.getMessage())) {
                 throw e;
             }
-            return read(config.http().send(request.withToken(logIn(url, login.get()))));
+            if (login.isPresent()) {
+                return read(config.http().send(request.withToken(logIn(url, login.get()))));
+            }
+            if (!CertificateCalls.has(path)
+                    || config.credentials().userTls().get().equals(Tls.NONE)) {
+                throw e;
+            }
+            return CertificateCalls.send(config, url, path, Json.read(body));
         }
     }
 

@@ -154,6 +154,13 @@ public final class ScenarioLab {
         timeline.add("added: " + turtle.name());
     }
 
+    /** Shrinks the cluster as {@code labctl remove} does. */
+    public void remove(NodeSpec turtle) throws InterruptedException {
+        expectExit(turtle);
+        provider.remove(List.of(live.spec().node(turtle.name())), _ -> {});
+        formerNodes.add(turtle.name());
+    }
+
     /** Must precede the creation of a node, whose machine may still hold other data. */
     public void prepareIfNew(NodeSpec turtle) throws InterruptedException {
         if (!turtles().contains(turtle)) {

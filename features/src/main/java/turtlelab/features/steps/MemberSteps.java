@@ -86,7 +86,13 @@ public final class MemberSteps {
         change(ChangeMembers.byLabctlReplace(turtle));
     }
 
-    @StepDoc(order = 11, value = "Counts the voters that have started at least once.")
+    @StepDoc(order = 11, value = "Does what `labctl remove` does, and fails where that would refuse.")
+    @When("labctl removes {turtle}")
+    public void labctlRemoves(NodeSpec turtle) {
+        change(ChangeMembers.byLabctlRemove(turtle));
+    }
+
+    @StepDoc(order = 12, value = "Counts the voters that have started at least once.")
     @Then("the cluster has {int} voting members")
     public void hasVoters(int count) {
         var members = theLab().operator().call(GatewayCluster::members);

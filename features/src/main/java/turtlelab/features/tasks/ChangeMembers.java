@@ -23,6 +23,10 @@ public final class ChangeMembers {
         return LabOperation.task("{0} runs labctl add " + turtle.name(), lab -> lab.add(turtle));
     }
 
+    public static Performable byLabctlRemove(NodeSpec turtle) {
+        return change("runs labctl remove", "removed", turtle, (lab, _) -> lab.remove(turtle));
+    }
+
     public static Performable byLabctlReplace(NodeSpec turtle) {
         return change("runs labctl replace", "replaced", turtle, (lab, _) -> {
             lab.expectExit(turtle);

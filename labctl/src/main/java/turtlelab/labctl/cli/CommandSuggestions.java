@@ -16,7 +16,7 @@ final class CommandSuggestions {
     private static final Map<String, String> SYNONYMS = Map.ofEntries(
             entry("list ls ps nodes info show health", "status"),
             entry("create run launch raise boot begin", "up"),
-            entry("destroy delete remove rm clean teardown", "down"),
+            entry("destroy delete rm clean teardown", "down"),
             entry("log tail", "logs"),
             entry("crash", "kill"),
             entry("halt shutdown quit", "stop"),

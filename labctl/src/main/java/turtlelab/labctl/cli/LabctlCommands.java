@@ -30,6 +30,7 @@ import turtlelab.labctl.cli.lifecycle.ExecCommand;
 import turtlelab.labctl.cli.lifecycle.InitCommand;
 import turtlelab.labctl.cli.lifecycle.LabsCommand;
 import turtlelab.labctl.cli.lifecycle.LogsCommand;
+import turtlelab.labctl.cli.lifecycle.RemoveCommand;
 import turtlelab.labctl.cli.lifecycle.ReplaceCommand;
 import turtlelab.labctl.cli.lifecycle.RestartCommand;
 import turtlelab.labctl.cli.lifecycle.StartCommand;
@@ -88,6 +89,7 @@ final class LabctlCommands {
             group(
                     "Membership",
                     AddCommand.class,
+                    RemoveCommand.class,
                     ReplaceCommand.class,
                     QuorumCommand.class,
                     WhatIfCommand.class,

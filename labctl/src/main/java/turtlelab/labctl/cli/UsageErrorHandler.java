@@ -19,8 +19,8 @@ record UsageErrorHandler(ParameterException failure) {
     /** The words that other tools take for the whole lab, as in {@code kind delete cluster}. */
     private static final Set<String> WHOLE_LAB = Set.of("all", "cluster", "lab");
 
-    private static final String ONE_NODE = "\n`labctl stop NODE` stops one node."
-            + " `labctl ctl member remove ID` removes its member, and `labctl status` shows the IDs.";
+    private static final String ONE_NODE =
+            "\n`labctl stop NODE` stops one node, and `labctl remove NODE` takes it out of the lab.";
 
     /** The command name, the error, and a pointer to the help. */
     List<String> lines() {

@@ -7,10 +7,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.xbill.DNS.Record;
 import turtlelab.common.discovery.dns.DnsJavaResolver;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabException;
+import turtlelab.labctl.dns.provider.DnsProvider;
 import turtlelab.labctl.dns.provider.Rfc2136Provider;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.NodeConf;
@@ -29,7 +31,8 @@ public record DnsRegistration(String domain, String server) {
 
     private static final String FILE = "dns";
     private static final String SERVER = "ETCD_DNS_SERVER";
-    private static final long ANY_TTL = 1;
+    /** The default of {@code --ttl}. A removal matches a record with any TTL. */
+    private static final long TTL_SECONDS = 5;
 
     /** Saves the registration; call before publishing the first record. */
     void save(LiveLab lab) {
@@ -66,30 +69,54 @@ public record DnsRegistration(String domain, String server) {
         }
     }
 
-    /**
-     * Removes the records of the lab's nodes; on failure, reports the command that removes them.
-     */
+    /** Adds the records of a node that has joined; on failure, reports the command that adds them. */
+    public void publish(LiveLab lab, NodeSpec node, ProgressReporter progress) {
+        save(lab);
+        update(progress, "the records are missing from DNS: `labctl dns sync%s` adds them", provider -> {
+            provider.add(records(lab, node));
+            progress.stage(node.name(), "published");
+        });
+    }
+
+    /** Removes the records of a node that leaves; on failure, reports the command that removes them. */
+    public void unpublish(LiveLab lab, NodeSpec node, ProgressReporter progress) {
+        save(lab); // a lab of an earlier release has it only in the settings of its first node
+        update(
+                progress,
+                "records may be left in DNS: `labctl dns sync%s` removes them",
+                provider -> remove(provider, lab, node, progress));
+    }
+
+    /** Removes the records of all the lab's nodes; on failure, reports the command that removes them. */
     public void unpublish(LiveLab lab, ProgressReporter progress) {
+        update(
+                progress,
+                "records may be left in DNS: `labctl dns-cluster destroy%s` removes them",
+                provider -> lab.spec().nodes().forEach(it -> remove(provider, lab, it, progress)));
+    }
+
+    private void remove(DnsProvider provider, LiveLab lab, NodeSpec node, ProgressReporter progress) {
+        provider.remove(records(lab, node).reversed());
+        progress.stage(node.name(), "unpublished");
+    }
+
+    /** The lab keeps no credentials, so only a server that needs none accepts the change. */
+    private void update(ProgressReporter progress, String fix, Consumer<DnsProvider> change) {
         try {
             if (server.equals("system")) {
                 throw new IllegalArgumentException("this machine's resolver does not accept updates");
             }
-            var zone = NodeRecords.name(domain);
-            var provider = new Rfc2136Provider(DnsJavaResolver.server(server), zone, Optional.empty());
-            for (var node : lab.spec().nodes()) {
-                provider.remove(records(lab, node));
-                progress.stage(node.name(), "unpublished");
-            }
+            change.accept(
+                    new Rfc2136Provider(DnsJavaResolver.server(server), NodeRecords.name(domain), Optional.empty()));
         } catch (LabException | IllegalArgumentException e) {
             progress.note(String.valueOf(e.getMessage()));
-            progress.note("records may be left in DNS: `labctl dns-cluster destroy%s` removes them".formatted(flags()));
+            progress.note(fix.replace("%s", flags()));
         }
     }
 
     private List<Record> records(LiveLab lab, NodeSpec node) {
-        return new NodeRecords(domain, lab.spec().portsOf(node), ANY_TTL)
-                .of(node.name(), lab.driver().location(node).address())
-                .reversed();
+        return new NodeRecords(domain, lab.spec().portsOf(node), TTL_SECONDS)
+                .of(node.name(), lab.driver().location(node).address());
     }
 
     /** The flags that select this domain and server; defaults are omitted. */

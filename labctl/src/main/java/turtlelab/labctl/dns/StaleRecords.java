@@ -1,21 +1,12 @@
 package turtlelab.labctl.dns;
 
 import java.util.List;
-import java.util.UUID;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.dns.provider.DnsProvider;
+import turtlelab.labctl.lab.NodeNumbering;
 
 /** The DNS records that earlier clusters left in a domain. */
 public record StaleRecords(DnsProvider provider, DnsRegistration registration) {
-
-    /** Generates a unique node name that can later be recognized by its pattern. */
-    public static String newName() {
-        return "etcd-" + UUID.randomUUID().toString().replace("-", "");
-    }
-
-    private static boolean isGenerated(String name) {
-        return name.matches("etcd-[0-9a-f]{32}");
-    }
 
     /**
      * Requires a domain without nodes, since a new node that finds extra records would wait for
@@ -48,7 +39,7 @@ public record StaleRecords(DnsProvider provider, DnsRegistration registration) {
     }
 
     private String removalCommand(List<String> gone) {
-        var command = gone.stream().allMatch(StaleRecords::isGenerated)
+        var command = gone.stream().allMatch(NodeNumbering::isUnique)
                 ? "dns-cluster destroy"
                 : "dns rm " + String.join(" ", gone);
         return command + registration.flags();
@@ -61,8 +52,7 @@ public record StaleRecords(DnsProvider provider, DnsRegistration registration) {
      */
     public List<String> clear() {
         var hosts = new DomainHosts(registration.domain(), provider.records());
-        var gone =
-                hosts.unreachable().stream().filter(StaleRecords::isGenerated).toList();
+        var gone = hosts.unreachable().stream().filter(NodeNumbering::isUnique).toList();
         gone.forEach(name -> provider.remove(hosts.of(name)));
         return gone;
     }

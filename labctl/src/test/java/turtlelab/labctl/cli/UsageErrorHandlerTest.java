@@ -76,22 +76,22 @@ class UsageErrorHandlerTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"rm turtle2", "rm -f turtle2", "delete leader", "remove a b", "destroy a", "dwon a"})
+    @ValueSource(strings = {"rm turtle2", "rm -f turtle2", "delete leader", "delete a b", "destroy a", "dwon a"})
     void removingOneNodeNeverLeadsToDeletingTheLab(String line) {
         var call = labctl(line.split(" ", -1));
 
         assertThat(call.exitCode()).isEqualTo(1);
-        assertThat(call.err()).contains("`labctl ctl member remove ID`").doesNotContain("labctl down");
+        assertThat(call.err()).contains("`labctl remove NODE`").doesNotContain("labctl down");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"rm", "remove --all", "delete cluster"})
+    @ValueSource(strings = {"rm", "rm --all", "delete cluster"})
     void aSuggestionOfDownSaysWhatItDeletes(String line) {
         assertThat(labctl(line.split(" ", -1)).err()).contains("`labctl down`?", "deletes every node");
     }
 
     @Test
     void downWithANodeNamesTheCommandsForOneNode() {
-        assertThat(labctl("down", "turtle2").err()).contains("`labctl stop NODE`", "`labctl ctl member remove ID`");
+        assertThat(labctl("down", "turtle2").err()).contains("`labctl stop NODE`", "`labctl remove NODE`");
     }
 }

@@ -39,6 +39,11 @@ public record BootstrapConfig(String cluster, String state, Map<String, String> 
         return new BootstrapConfig(cluster, "existing", Map.of());
     }
 
+    /** The same with this one setting for finding the other members. */
+    BootstrapConfig with(String variable, String value) {
+        return new BootstrapConfig(cluster, state, Map.of(variable, value));
+    }
+
     private static String entry(NodeSpec node, String peerUrl) {
         return node.name() + "=" + peerUrl;
     }

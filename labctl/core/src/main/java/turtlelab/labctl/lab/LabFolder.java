@@ -115,6 +115,16 @@ public final class LabFolder {
         }
     }
 
+    /** The place for the data of a node that has left the lab. It stays for the lifetime of the lab. */
+    public Path removedData(String node) {
+        return saved().resolve(node + ".removed");
+    }
+
+    /** Deletes the line saved under this name, if there is one. */
+    public void forget(String name) {
+        FileTree.remove(saved().resolve(name));
+    }
+
     /** Saves a named one-line value for the lifetime of the lab. */
     public void save(String name, String line) {
         try {

@@ -116,6 +116,16 @@ public record LabSpec(
         return new LabSpec(driver, engine, token, heap, ports, box, others, settings, tls, binaries);
     }
 
+    /** The same lab without this node, whose settings and program must not pass to a later node of its name. */
+    public LabSpec without(NodeSpec node) {
+        var others = new ArrayList<>(nodes);
+        others.remove(node);
+        var programs = new HashMap<>(binaries);
+        programs.remove(node.name());
+        return new LabSpec(
+                driver, engine, token, heap, ports, box, others, settings.without(node.name()), tls, programs);
+    }
+
     public LabSpec withHeap(String other) {
         return new LabSpec(driver, engine, token, other, ports, box, nodes, settings, tls, binaries);
     }

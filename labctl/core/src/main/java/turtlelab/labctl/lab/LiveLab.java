@@ -176,15 +176,14 @@ public final class LiveLab {
 
     /** How labctl reaches all nodes' gateways, which reject a certificate with a common name. */
     public ClientConfig clientConfig() {
-        return clientConfig(spec.nodes())
-                .with(new ClientCredentials(
-                        tls(CertSubject.CLIENT_NO_CN), tls(CertSubject.LABCTL_PEER), spec.tls(), login));
+        var config = clientConfig(spec.nodes());
+        return config.with(config.credentials().withPeerTls(tls(CertSubject.LABCTL_PEER), spec.tls()));
     }
 
     private ClientConfig clientConfig(List<NodeSpec> nodes) {
         return new ClientConfig(
                 nodes.stream().map(this::endpoint).toList(),
-                ClientCredentials.of(tls(CertSubject.CLIENT_NO_CN), login),
+                ClientCredentials.of(tls(CertSubject.CLIENT_NO_CN), login).withUser(() -> tls(CertSubject.ROOT)),
                 driver.requestTimeout(),
                 this::route);
     }
@@ -237,8 +236,8 @@ public final class LiveLab {
     public void createJoining(NodeSpec node, String cluster) {
         register(node);
         create(List.of(node), _ -> {});
-        settings(node)
-                .provision(BootstrapConfig.joining(cluster), settings(node).readMoves());
+        var settings = settings(node);
+        settings.provision(settings.joining(cluster), settings.readMoves());
     }
 
     private synchronized void register(NodeSpec node) {
@@ -254,8 +253,8 @@ public final class LiveLab {
     /** Removes a node and all its files from the lab; its daemon must have been stopped. */
     public synchronized void remove(NodeSpec node) {
         destroy(List.of(node));
-        spec = spec.withNodes(
-                spec.nodes().stream().filter(it -> !it.equals(node)).toList());
+        settings(node).forget();
+        spec = spec.without(node);
         folder.record(spec);
     }
 

@@ -1,10 +1,15 @@
 package turtlelab.labctl.lab;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import turtlelab.drivers.api.NodeSpec;
+import turtlelab.drivers.exec.FileTree;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.exec.LocalShell;
 import turtlelab.drivers.exec.NodePath;
@@ -93,6 +98,31 @@ public record NodeData(LiveLab lab, NodeSpec node, NodePath directory, NodePath 
         }
         requireOwnDirectories();
         return !shell().expect(command(SET_ASIDE)).isBlank();
+    }
+
+    /**
+     * Brings the data that was set aside to this place on the host, in the place of what is there.
+     *
+     * @return that folder, or for a machine a tar archive beside it
+     */
+    public Path moveOldCopyTo(Path target) {
+        try {
+            Files.createDirectories(target.resolveSibling(""));
+            if (lab.driver() instanceof MachineDriver machines) {
+                var part = target.resolveSibling(target.getFileName() + ".part");
+                machines.shell(node)
+                        .download(ShellCommand.of("tar", "-C", oldCopy().toString(), "-cf", "-", "member"), part);
+                return Files.move(
+                        part,
+                        target.resolveSibling(target.getFileName() + ".tar"),
+                        StandardCopyOption.REPLACE_EXISTING);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        FileTree.remove(target);
+        shell().expect(ShellCommand.of("mv", oldCopy().toString(), target.toString()));
+        return target;
     }
 
     /** Takes over a data directory that was restored on this host, for a node that has no data. */

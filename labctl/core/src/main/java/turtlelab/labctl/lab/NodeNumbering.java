@@ -1,6 +1,7 @@
 package turtlelab.labctl.lab;
 
 import java.util.List;
+import java.util.UUID;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import turtlelab.drivers.api.NodeSpec;
@@ -14,7 +15,7 @@ public final class NodeNumbering {
     private static final String MACHINES = "10.0.0.";
     private static final NodeSpec FIRST = new NodeSpec("turtle1", LOOPBACK + 2, MACHINES + 2);
 
-    private static final Pattern NUMBERED = Pattern.compile("(.*?)([0-9]+)");
+    private static final Pattern NUMBERED = Pattern.compile("(.*?)([0-9]{1,9})");
     private static final int LAST_BYTE = 254;
 
     private NodeNumbering() {}
@@ -24,8 +25,21 @@ public final class NodeNumbering {
         return named(nextName(nodes), nodes);
     }
 
-    /** The same with the first following name that no node has. */
+    /** A name that no node has ever had, for DNS, whose resolvers cache the records of earlier nodes. */
+    public static String uniqueName() {
+        return "etcd-" + UUID.randomUUID().toString().replace("-", "");
+    }
+
+    /** Whether {@link #uniqueName} has made this name. */
+    public static boolean isUnique(String name) {
+        return name.matches("etcd-[0-9a-f]{32}");
+    }
+
+    /** The next node, with the first following name that no node has, or with a unique name among such nodes. */
     public static NodeSpec nextUnused(List<NodeSpec> nodes) {
+        if (nodes.stream().anyMatch(it -> isUnique(it.name()))) {
+            return named(uniqueName(), nodes);
+        }
         var taken = nodes.stream().map(NodeSpec::name).toList();
         var name = nextName(nodes);
         while (taken.contains(name)) {

@@ -25,6 +25,7 @@ public record NodeSettings(LiveLab lab, NodeSpec node) {
     private static final String LAUNCHED = "launched.";
     private static final String BOOTSTRAP = "bootstrap.";
     private static final String START_FAILED = "start-failed.";
+    private static final String DNS_SERVER = "ETCD_DNS_SERVER";
 
     /** Reads the file; empty if the node has none. */
     public Optional<NodeConf> read() {
@@ -178,6 +179,31 @@ public record NodeSettings(LiveLab lab, NodeSpec node) {
         return lab.folder()
                 .saved(LAUNCHED + node.name())
                 .flatMap(it -> parse(Json.read(it).asText()));
+    }
+
+    /** Deletes what the lab remembers of a node that leaves it. */
+    void forget() {
+        List.of(LAUNCHED, BOOTSTRAP, START_FAILED).forEach(it -> lab.folder().forget(it + node.name()));
+    }
+
+    /**
+     * How the node joins a cluster that lists it as a member. In a cluster that was formed by DNS, it needs the name
+     * server of the other nodes, since their peer URLs have host names.
+     */
+    public BootstrapConfig joining(String cluster) {
+        var nameServer = lab.spec().nodes().stream()
+                .flatMap(it -> lab.settings(it).findNameServer().stream())
+                .findFirst();
+        var joining = BootstrapConfig.joining(cluster);
+        return nameServer.map(it -> joining.with(DNS_SERVER, it)).orElse(joining);
+    }
+
+    private Optional<String> findNameServer() {
+        if (lab.folder().saved(BOOTSTRAP + node.name()).isEmpty()) {
+            return effective().flatMap(it -> it.get(DNS_SERVER));
+        }
+        return Optional.ofNullable(
+                readBootstrap(new NodeConf(Map.of())).discovery().get(DNS_SERVER));
     }
 
     /** Remembers how the lab has told the node to find its cluster, so that this is not taken for an edit. */

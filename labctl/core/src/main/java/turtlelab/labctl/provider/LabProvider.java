@@ -2,8 +2,11 @@ package turtlelab.labctl.provider;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import turtlelab.common.labclock.ClockSpeed;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabException;
@@ -27,6 +30,7 @@ import turtlelab.labctl.lab.action.ForceNewCluster;
 import turtlelab.labctl.lab.action.HealthWaiter;
 import turtlelab.labctl.lab.action.ProvisionAction;
 import turtlelab.labctl.lab.action.RecoverAction;
+import turtlelab.labctl.lab.action.RemoveAction;
 import turtlelab.labctl.lab.action.ReplaceAction;
 import turtlelab.labctl.lab.action.ResetAction;
 import turtlelab.labctl.lab.action.RestartAction;
@@ -164,6 +168,21 @@ public final class LabProvider {
         return new AddNodeAction(
                         lab, progress, new AddNodeAction.Options(asLearner, startDelay, timeout), this::diagnose)
                 .run(name);
+    }
+
+    /**
+     * Shrinks the cluster and the lab by these nodes, and keeps their data in the lab's folder. The faults that
+     * concerned only them end.
+     *
+     * @param unpublish called for each node once it is no member
+     */
+    public void remove(List<NodeSpec> nodes, Consumer<NodeSpec> unpublish) throws InterruptedException {
+        new RemoveAction(lab, progress, this::diagnose, unpublish).run(nodes);
+        Predicate<Fault> isOrphaned = fault -> nodes.stream().anyMatch(it -> fault.targets(it.name()))
+                && Collections.disjoint(fault.nodes(), lab.spec().nodeNames());
+        if (new FaultStore(lab.faultDaemon()).read().faults().stream().anyMatch(isOrphaned)) {
+            faults.heal(isOrphaned);
+        }
     }
 
     /** Moves the data of these nodes aside, and makes them new members of the cluster. */

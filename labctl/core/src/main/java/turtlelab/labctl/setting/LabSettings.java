@@ -73,6 +73,13 @@ public record LabSettings(@JsonValue Map<String, String> written) {
         return new LabSettings(all);
     }
 
+    /** A copy without the settings that only this node has. */
+    public LabSettings without(String node) {
+        var all = new LinkedHashMap<>(written);
+        all.keySet().removeIf(key -> key.startsWith(node + SEPARATOR));
+        return new LabSettings(all);
+    }
+
     /** The effective settings of this node: its own override the lab-wide ones. */
     public LabSettings of(String node) {
         var all = new LinkedHashMap<>(written);

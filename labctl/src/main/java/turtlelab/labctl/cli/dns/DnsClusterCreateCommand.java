@@ -15,8 +15,8 @@ import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.cli.support.SessionMixin;
 import turtlelab.labctl.cli.support.TimeoutOption;
 import turtlelab.labctl.dns.DnsCluster;
-import turtlelab.labctl.dns.StaleRecords;
 import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lab.NodeNumbering;
 import turtlelab.labctl.render.ExitCodes;
 
 /** {@code labctl dns-cluster create}. */
@@ -98,7 +98,7 @@ final class DnsClusterCreateCommand implements Callable<Integer> {
     private LiveLab withUniqueNames(LiveLab planned) {
         var nodes = new ArrayList<NodeSpec>();
         for (var node : planned.spec().nodes()) {
-            nodes.add(node.withName(StaleRecords.newName()));
+            nodes.add(node.withName(NodeNumbering.uniqueName()));
         }
         return new LiveLab(
                 planned.spec().withNodes(nodes),

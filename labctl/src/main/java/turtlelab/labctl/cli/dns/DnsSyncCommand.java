@@ -23,7 +23,7 @@ import turtlelab.labctl.render.ExitCodes;
 @Command(
         name = "sync",
         header = "Update DNS to match the cluster's membership.",
-        description = "DNS is only read when a cluster starts, so nothing else keeps it up to date."
+        description = "DNS is only read when a cluster starts, so etcd does not keep it up to date."
                 + " Adds addresses before SRV records; removes SRV records, waits for their TTL,"
                 + " then removes addresses. The name server must not store its records in the cluster they point to"
                 + " (CoreDNS's etcd, SkyDNS): after an outage neither would find the other.",

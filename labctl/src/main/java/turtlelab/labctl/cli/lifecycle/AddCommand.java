@@ -9,6 +9,7 @@ import picocli.CommandLine.Parameters;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.cli.support.TimeoutOption;
+import turtlelab.labctl.dns.DnsRegistration;
 import turtlelab.labctl.provider.LabProvider;
 import turtlelab.labctl.render.ExitCodes;
 
@@ -50,6 +51,7 @@ public final class AddCommand implements Callable<Integer> {
 
         try (var progress = session.progress(INTERRUPT_HINT)) {
             var node = new LabProvider(lab, progress, timeout.limit(lab)).add(name, !voter, Duration.ZERO);
+            DnsRegistration.of(lab).ifPresent(it -> it.publish(lab, node, progress));
             session.streams().out().println(node.name() + " " + lab.endpoint(node));
         }
         return ExitCodes.OK;

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import turtlelab.common.client.RemoteMember;
 import turtlelab.common.quorum.QuorumGuard;
 import turtlelab.common.quorum.QuorumVerdict;
@@ -17,6 +18,7 @@ import turtlelab.labctl.lab.preflight.LabPreflight;
 import turtlelab.labctl.lab.status.ClusterProbe;
 import turtlelab.labctl.lab.status.LabStatus;
 import turtlelab.labctl.lab.status.MemberReport;
+import turtlelab.labctl.lab.status.Symptom;
 import turtlelab.labctl.render.ProgressReporter;
 
 /**
@@ -28,8 +30,8 @@ public final class AddNodeAction {
 
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
 
-    /** Log lines saved from a node that is rolled back. */
-    private static final int KEPT_LINES = 10_000;
+    /** The name under which the lab remembers a node until it has been rolled back. */
+    private static final String ROLLBACK = "rollback";
 
     private final LiveLab lab;
     private final ProgressReporter progress;
@@ -62,12 +64,12 @@ public final class AddNodeAction {
      */
     public NodeSpec run(String name) throws InterruptedException {
         lab.faultDaemon().requireFullSpeed("a new member would not catch up in time");
-        var status = new ClusterProbe(lab).examine();
+        var status = finishRollback(new ClusterProbe(lab).examine());
         var node = chooseNode(name, status);
         boolean isNew = !lab.spec().nodes().contains(node);
         var pending = findPending(node, status);
         if (!isNew && pending.isEmpty()) {
-            throw LabException.refused("this lab has a node '%s' already: name another".formatted(name));
+            throw refuseName(node, status);
         }
         if (isNew) {
             new LabPreflight(lab).check(List.of(node));
@@ -99,6 +101,29 @@ public final class AddNodeAction {
         return node;
     }
 
+    /** Ctrl-C also ends the launcher of a node, and then the rollback that this failure has begun. */
+    private LabStatus finishRollback(LabStatus status) throws InterruptedException {
+        var name = lab.folder().saved(ROLLBACK);
+        if (name.isEmpty() || !status.hasLeader()) {
+            return status;
+        }
+        for (var report : status.reports()) {
+            if (report.node().name().equals(name.get()) && report.symptom() == Symptom.REMOVED) {
+                new NodeRetirement(lab, progress).run(report.node());
+            }
+        }
+        lab.folder().forget(ROLLBACK);
+        return new ClusterProbe(lab).examine();
+    }
+
+    private static LabException refuseName(NodeSpec node, LabStatus status) {
+        var fix = status.report(node).symptom() == Symptom.REMOVED
+                ? "`labctl replace %1$s` makes it a member again, and `labctl remove %1$s` frees the name"
+                        .formatted(node.name())
+                : "name another";
+        return LabException.refused("this lab has a node '%s' already: %s".formatted(node.name(), fix));
+    }
+
     private NodeSpec chooseNode(String name, LabStatus status) {
         var nodes = lab.spec().nodes();
         for (var node : nodes) {
@@ -108,8 +133,15 @@ public final class AddNodeAction {
                 return node;
             }
         }
-        var next = name.isEmpty() ? NodeNumbering.nextUnused(nodes) : NodeNumbering.named(name, nodes);
-        return SharedLoopback.ofThisMachine().place(lab.spec(), next);
+        try {
+            var next = name.isEmpty() ? NodeNumbering.nextUnused(nodes) : NodeNumbering.named(name, nodes);
+            var _ = lab.spec()
+                    .withNodes(Stream.concat(nodes.stream(), Stream.of(next)).toList());
+            return SharedLoopback.ofThisMachine().place(lab.spec(), next);
+        } catch (IllegalArgumentException e) {
+            throw new LabException(
+                    LabException.Kind.CONFIGURATION, "no node can follow the last one: " + e.getMessage(), e);
+        }
     }
 
     /** The member at the node's URL, if it has yet to start or to be promoted. */
@@ -144,11 +176,13 @@ public final class AddNodeAction {
     private LabException rollBack(MemberEditor changer, RemoteMember member, NodeSpec node, LabException cause)
             throws InterruptedException {
         try {
+            lab.folder().save(ROLLBACK, node.name());
             changer.remove(member);
             new StopAction(lab, progress, STOP_TIMEOUT).runOrKill(List.of(node));
             var gone = lab.driver().location(node).log().toString();
-            var kept = lab.folder().saveLog(node.name(), lab.lastLogLines(node, KEPT_LINES));
+            var kept = lab.folder().saveLog(node.name(), lab.lastLogLines(node, NodeRetirement.KEPT_LINES));
             lab.remove(node);
+            lab.folder().forget(ROLLBACK);
             progress.note("%s has been removed from the cluster and the lab".formatted(node.name()));
             var text = String.valueOf(cause.getMessage())
                     .replace(gone, kept.toString())

@@ -6,7 +6,6 @@ import java.util.List;
 import turtlelab.common.client.InitialClusterFormatter;
 import turtlelab.common.client.RemoteMember;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.labctl.lab.BootstrapConfig;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.NodeConf;
 import turtlelab.labctl.lab.status.LabMembership;
@@ -50,7 +49,7 @@ record RejoinConfigurer(LiveLab lab, ProgressReporter progress) {
         var settings = new LinkedHashMap<>(conf.settings());
         var cluster = InitialClusterFormatter.format(sorted, it -> !it.started(), node.name());
         settings.put(CLUSTER, cluster);
-        lab.settings(node).recordBootstrap(BootstrapConfig.joining(cluster));
+        lab.settings(node).recordBootstrap(lab.settings(node).joining(cluster));
         if (!"existing".equals(settings.put(STATE, "existing"))) {
             progress.stage(node.name(), "joins with initial-cluster-state=existing");
         }

@@ -223,10 +223,17 @@ record RepairPlanner(Evidence evidence, List<Finding> findings) {
                 .on(nodes)
                 .withRemark(
                         "to move %s data aside and copy the cluster's".formatted(nodes.size() == 1 ? "its" : "their")
-                                + RecoveryPlanner.restoreHint(evidence.status()));
+                                + RecoveryPlanner.restoreHint(evidence.status())
+                                + offerRemoval());
         return nodesWith(Cause.FOREIGN_DATA, Cause.DATA_DIVERGED, Cause.REMOVED).isEmpty()
                 ? step
                 : step.withLoss(Loss.UNSHARED_KEYS);
+    }
+
+    /** The user may have removed the member on purpose, which a replacement would undo. */
+    private String offerRemoval() {
+        var names = nodesWith(Cause.REMOVED).stream().map(NodeSpec::name).collect(Collectors.joining(" "));
+        return names.isEmpty() ? "" : " (or `labctl remove %s` to finish the removal)".formatted(names);
     }
 
     private List<RepairStep> clearAlarms() {

@@ -180,6 +180,7 @@ public record LabMembership(LiveLab lab, NodeSpec source, List<RemoteMember> mem
 
     /** The error and the fix for a node that is not a member. */
     static String nonMemberError(NodeSpec node) {
-        return "it is not a member of the cluster: run `labctl replace %s`".formatted(node.name());
+        return "it is not a member of the cluster: run `labctl replace %1$s`, or `labctl remove %1$s`"
+                .formatted(node.name());
     }
 }
