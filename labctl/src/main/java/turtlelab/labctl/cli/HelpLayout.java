@@ -22,8 +22,16 @@ final class HelpLayout {
 
     private final int width;
 
+    private final int extraNameWidth;
+
     HelpLayout(int width) {
+        this(width, 0);
+    }
+
+    /** A layout for output in which "labctl" is replaced by a name that is this much longer. */
+    HelpLayout(int width, int extraNameWidth) {
         this.width = Math.max(MIN_WIDTH, width);
+        this.extraNameWidth = extraNameWidth;
     }
 
     /** Makes the command and all its subcommands use this layout. */
@@ -51,7 +59,8 @@ final class HelpLayout {
             } else if (!plain.startsWith(" ")) {
                 lines[i] = wrapLine(lines[i], 0, 0);
             } else if (!key.equals(UsageMessageSpec.SECTION_KEY_FOOTER)) { // an example must stay fit for pasting
-                lines[i] = wrapLine(lines[i], 0, descriptionColumn);
+                var label = ROW_LABEL.matcher(plain);
+                lines[i] = wrapLine(lines[i], 0, label.lookingAt() ? label.end() : descriptionColumn);
             }
         }
         return String.join(System.lineSeparator(), lines);
@@ -63,15 +72,19 @@ final class HelpLayout {
         int column = firstColumn;
         for (var spacedWord : line.split("(?<=\\S)(?= )", -1)) {
             var word = spacedWord;
-            if (column > indent && column + withoutColours(word).length() > width) {
+            if (column > indent && column + widthOf(word) > width) {
                 wrapped.append(System.lineSeparator()).repeat(' ', indent);
                 column = indent;
                 word = word.stripLeading();
             }
             wrapped.append(word);
-            column += withoutColours(word).length();
+            column += widthOf(word);
         }
         return wrapped.toString();
+    }
+
+    private int widthOf(String word) {
+        return withoutColours(word).length() + (word.contains("labctl") ? extraNameWidth : 0);
     }
 
     private static String withoutColours(String text) {

@@ -47,14 +47,7 @@ import turtlelab.labctl.teach.command.CommandInterpreter;
             "A turtle is one node of it: it runs turtled, which speaks etcd's API, or etcd."
         },
         synopsisSubcommandLabel = "COMMAND",
-        footer = {
-            "%nBegin with `labctl up`; `labctl help COMMAND` explains a command.",
-            "`labctl --debug COMMAND`, or LABCTL_DEBUG=1, shows its child commands and requests,"
-                    + " and the causes of errors.",
-            "Exit codes: 0 success, 1 invalid input, 2 refused as unsafe, 3 the cluster has its maximum size,"
-                    + " 4 failed, 5 the cluster is unhealthy, 6 conflict with another operation,"
-                    + " 7 a check found a problem, 8 a check was inconclusive."
-        })
+        footer = "%n`labctl help COMMAND` explains a command; --all lists every summary.")
 public final class Labctl implements CliSession.Source, CommandInterpreter {
 
     private static final String NAME_SERVER = "TURTLE_DNS_SERVER";
@@ -226,10 +219,15 @@ public final class Labctl implements CliSession.Source, CommandInterpreter {
             return EtcdutlMain.run(List.of(args).subList(1, args.length), setting(session.environment()));
         }
         var line = commandLine(LabctlCommands.neededBy(args));
-        return line.execute(
-                args.length == 0
-                        ? new String[] {"help"}
-                        : ArgumentReorderer.reorder(line, LegacySpellings.translate(args)));
+        if (args.length == 0) {
+            return line.execute(HelpCommand.NAME);
+        }
+        return line.execute(normalize(line, args));
+    }
+
+    /** The arguments in the order and the spelling that the commands expect. */
+    static String[] normalize(CommandLine root, String... args) {
+        return ArgumentReorderer.reorder(root, LegacySpellings.translate(HelpCommand.moveToFront(root, args)));
     }
 
     private int ctl(List<String> args) {
@@ -273,8 +271,11 @@ public final class Labctl implements CliSession.Source, CommandInterpreter {
                 session.terminal().colours() ? CommandLine.Help.Ansi.ON : CommandLine.Help.Ansi.OFF));
 
         line.getHelpSectionMap().remove(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING);
-        line.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, _ -> LabctlCommands.listByTask());
-        new HelpLayout(session.terminal().proseWidth() - invokedName().extraWidth()).applyTo(line);
+        line.getHelpSectionMap()
+                .put(
+                        UsageMessageSpec.SECTION_KEY_COMMAND_LIST,
+                        _ -> HelpCommand.wantsAll(line) ? LabctlCommands.listByTask() : LabctlCommands.listEveryday());
+        new HelpLayout(session.terminal().proseWidth(), invokedName().extraWidth()).applyTo(line);
         session.seat().map(SeatArguments::defaults).ifPresent(line::setDefaultValueProvider);
         line.setExpandAtFiles(isTopLevel); // a page or a lesson must not read files that way
         line.setExecutionStrategy(this::runAndRegister);
@@ -298,7 +299,7 @@ public final class Labctl implements CliSession.Source, CommandInterpreter {
             command.getCommandSpec().addOption(SeatArguments.option());
         }
         if (command.getCommandSpec().findOption("-h") != null) {
-            return; // "help" has its own
+            return; // it has its own
         }
         command.getCommandSpec()
                 .addOption(CommandLine.Model.OptionSpec.builder("-h", "--help")

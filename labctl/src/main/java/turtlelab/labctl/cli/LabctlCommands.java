@@ -3,8 +3,8 @@ package turtlelab.labctl.cli;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.HelpCommand;
 import turtlelab.labctl.cli.auto.AutoCommand;
 import turtlelab.labctl.cli.certs.CertsCommand;
 import turtlelab.labctl.cli.compare.CompareCommand;
@@ -112,6 +112,25 @@ final class LabctlCommands {
     private static final List<Class<?>> NEED_ALL =
             List.of(HelpCommand.class, CompletionCommand.class, InstallCommand.class);
 
+    /** The commands whose summaries the short help shows, in its order. */
+    private static final List<Class<?>> EVERYDAY = List.of(
+            UpCommand.class,
+            StartCommand.class,
+            StopCommand.class,
+            DownCommand.class,
+            StatusCommand.class,
+            LogsCommand.class,
+            ViewCommand.class,
+            DoctorCommand.class,
+            CtlCommand.class,
+            KillCommand.class,
+            FaultCommand.class,
+            AddCommand.class,
+            RemoveCommand.class,
+            CheckCommand.class,
+            TestCommand.class,
+            LessonCommand.class);
+
     private record Group(String title, List<Class<?>> commands) {}
 
     private LabctlCommands() {}
@@ -120,18 +139,35 @@ final class LabctlCommands {
         return new Group(title, List.of(commands));
     }
 
-    /** The command list of {@code labctl help}, grouped by task. */
+    /** The command list of {@code labctl help}: the everyday commands, and the names of the others by task. */
+    static String listEveryday() {
+        var text = new StringBuilder("%nEveryday commands:%n".formatted());
+        EVERYDAY.forEach(it -> text.append("  %-6s  %s%n".formatted(name(it), summary(it))));
+        text.append("%nMore commands:%n".formatted());
+        for (var group : GROUPS) {
+            var others = group.commands().stream()
+                    .filter(it -> !EVERYDAY.contains(it))
+                    .map(LabctlCommands::name)
+                    .collect(Collectors.joining(", "));
+            text.append("  %-17s  %s%n".formatted(group.title() + ":", others));
+        }
+        return text.toString();
+    }
+
+    /** The command list of {@code labctl help --all}, grouped by task. */
     static String listByTask() {
         var text = new StringBuilder();
         for (var group : GROUPS) {
             text.append("%n%s:%n".formatted(group.title()));
-            for (var command : group.commands()) {
-                var header = Objects.requireNonNull(command.getAnnotation(Command.class))
-                        .header()[0];
-                text.append("  %-11s  %s%n".formatted(name(command), header.replace("%n", "")));
-            }
+            group.commands().forEach(it -> text.append("  %-11s  %s%n".formatted(name(it), summary(it))));
         }
         return text.toString();
+    }
+
+    private static String summary(Class<?> command) {
+        return Objects.requireNonNull(command.getAnnotation(Command.class))
+                .header()[0]
+                .replace("%n", "");
     }
 
     static List<String> names() {
@@ -143,10 +179,13 @@ final class LabctlCommands {
      * Loading the options of all takes longer than running most commands.
      */
     static List<Class<?>> neededBy(String... args) {
-        if (args.length == 2 && args[0].equals(name(HelpCommand.class))) {
+        if (args.length >= 2 && args[0].equals(name(HelpCommand.class))) {
             return standalone(args[1])
                     .map(it -> List.<Class<?>>of(it, HelpCommand.class))
                     .orElse(ALL);
+        }
+        if (args.length >= 2 && args[1].equals(HelpCommand.NAME)) {
+            return ALL;
         }
         return args.length == 0
                 ? ALL

@@ -17,7 +17,7 @@ public final class PicocliSyntax implements LabctlSyntax {
         var words = args.toArray(String[]::new);
         var line = describe(words);
         try {
-            return toCommand(line.parseArgs(ArgumentReorderer.reorder(line, LegacySpellings.translate(words))));
+            return toCommand(line.parseArgs(Labctl.normalize(line, words)));
         } catch (CommandLine.ParameterException e) {
             throw new CommandSyntaxException(e);
         }

@@ -43,9 +43,6 @@ record UsageErrorHandler(ParameterException failure) {
     }
 
     private String other(CommandSpec command) {
-        if (message().startsWith("Unknown subcommand")) { // as the argument of help
-            return unknownCommand(command, List.of(failure.getValue()));
-        }
         return message().equals("Missing required subcommand")
                 ? "a command is missing: "
                         + String.join(", ", command.subcommands().keySet())

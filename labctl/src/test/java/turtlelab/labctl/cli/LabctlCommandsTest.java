@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import picocli.CommandLine.HelpCommand;
 import turtlelab.labctl.cli.lifecycle.StatusCommand;
 
 class LabctlCommandsTest {

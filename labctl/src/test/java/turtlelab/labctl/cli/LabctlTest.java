@@ -258,14 +258,12 @@ class LabctlTest {
 
     @Test
     void everyCommandHasHelpWithAnExample() {
-        var verbs = labctl("help").out().lines().filter(line -> line.matches("  [a-z]+ .*"));
+        var verbs = labctl("help", "--all").out().lines().filter(line -> line.matches("  [a-z]+ .*"));
         for (var verb : verbs.map(line -> line.strip().replaceFirst(" .*", "")).toList()) {
             var help = labctl("help", verb);
             assertThat(help.exitCode()).as(verb).isZero();
             assertThat(help.out().lines()).as(verb).allMatch(line -> line.length() <= 80);
-            if (!verb.equals("help")) {
-                assertThat(help.out()).as(verb).contains("\n  labctl " + verb);
-            }
+            assertThat(help.out()).as(verb).contains("\n  labctl " + verb);
             if (!List.of("help", "ctl", "etcdutl").contains(verb)) { // they have their own help
                 assertThat(labctl(verb, "--help").out()).isEqualTo(help.out());
             }

@@ -38,4 +38,42 @@ class VersionAndHelpTest {
         assertThat(help.getFirst()).contains("etcd cluster");
         assertThat(help.getLast()).startsWith("A turtle is one node of it");
     }
+
+    @Test
+    void theHelpNamesEveryCommandOnOneScreen() {
+        var help = labctl("help").out();
+
+        assertThat(help.lines()).hasSizeLessThanOrEqualTo(36).allMatch(it -> it.length() <= 80);
+        assertThat(help.split("[\\s,]+", -1)).containsAll(LabctlCommands.names());
+        assertThat(labctl("--help").out()).isEqualTo(labctl().out()).isEqualTo(help);
+    }
+
+    @Test
+    void theFullHelpHasEverySummaryAndTheExitCodes() {
+        var help = labctl("help", "--all").out();
+
+        assertThat(LabctlCommands.names()).allSatisfy(it -> assertThat(help).containsPattern("\n  " + it + "  +[A-Z]"));
+        assertThat(help).contains("Exit codes: 0 success");
+    }
+
+    @Test
+    void helpReachesEveryCommandOfTheTree() {
+        var commands = new PicocliSyntax().listCommands().keySet();
+
+        assertThat(commands).contains("labctl fault add", "labctl room serve").allSatisfy(command -> {
+            var words = command.replaceFirst("labctl", "help").split(" ", -1);
+            assertThat(labctl(words).out()).contains("Usage: " + command + " ");
+        });
+    }
+
+    @Test
+    void helpAlsoFollowsAGroupAndReachesTheCommandsOfEtcdctl() {
+        assertThat(labctl("fault", "help").out())
+                .isEqualTo(labctl("help", "fault").out());
+        assertThat(labctl("fault", "help", "add").out()).contains("Usage: labctl fault add ");
+        assertThat(labctl("help", "ctl", "lease", "timetolive").out())
+                .contains("--keys")
+                .doesNotContain("Usage: labctl");
+        assertThat(labctl("help", "fault", "haal").err()).contains("did you mean `labctl fault heal`?");
+    }
 }

@@ -8,7 +8,7 @@ import turtlelab.labctl.teach.lesson.LessonController;
 /** {@code labctl lesson}. */
 @Command(
         name = "lesson",
-        header = "Learn on a real cluster: lessons on Raft and etcd that check what you did.",
+        header = "Learn Raft and etcd in lessons that check what you did.",
         description = {
             "A lesson creates its own lab, tells you what to try,"
                     + " and checks the cluster's state and the requests that it served. Any client works.",
