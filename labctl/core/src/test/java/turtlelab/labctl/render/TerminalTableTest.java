@@ -28,4 +28,26 @@ class TerminalTableTest {
                 .containsExactly(
                         "NAME     HEALTH", "turtle1  \033[32mhealthy\033[0m", "t2       \033[33munhealthy\033[0m");
     }
+
+    @Test
+    void optionalColumnsGoBeforeANameIsShortened() {
+        var status = new TerminalTable("NAME", "ID", "HEALTH", "PID")
+                .withOptional("PID", "ID")
+                .row("turtle1", "a1", "healthy", "101");
+
+        assertThat(status.lines(22)).last().isEqualTo("turtle1 a1 healthy 101");
+        assertThat(status.lines(21)).containsExactly("NAME     ID  HEALTH", "turtle1  a1  healthy");
+        assertThat(status.lines(17)).containsExactly("NAME     HEALTH", "turtle1  healthy");
+        assertThat(status.lines(14)).last().isEqualTo("turtl… healthy");
+    }
+
+    @Test
+    void aSentenceIsShortenedBeforeAColumnGoes() {
+        var name = "n".repeat(30);
+        var list = new TerminalTable("NAME", "MIN", "TITLE")
+                .withOptional("MIN")
+                .row(name, "5", "a title of more than twenty letters");
+
+        assertThat(list.lines(55)).last().isEqualTo(name + " 5   a title of more tha…");
+    }
 }

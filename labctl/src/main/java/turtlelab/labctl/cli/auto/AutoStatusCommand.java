@@ -41,7 +41,8 @@ final class AutoStatusCommand implements Callable<Integer> {
     }
 
     private void table(Snapshot snapshot) {
-        var table = new TerminalTable("HOST", "STATE", "MEMBER", "PEER URLS", "ZONE", "FLAPS");
+        var table = new TerminalTable("HOST", "STATE", "MEMBER", "PEER URLS", "ZONE", "FLAPS")
+                .withOptional("FLAPS", "ZONE", "PEER URLS");
         for (var host : snapshot.hosts()) {
             table.row(cells(host));
         }

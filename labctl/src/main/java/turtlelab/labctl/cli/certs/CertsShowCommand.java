@@ -45,7 +45,7 @@ final class CertsShowCommand implements Callable<Integer> {
     }
 
     static void print(LabCertificates certs, CliSession session) {
-        var table = new TerminalTable("NAME", "STATE", "EXPIRES", "DAYS", "FOR");
+        var table = new TerminalTable("NAME", "STATE", "EXPIRES", "DAYS", "FOR").withOptional("DAYS", "EXPIRES");
         for (var it : certs.inspect()) {
             table.row(
                     it.subject().name(),

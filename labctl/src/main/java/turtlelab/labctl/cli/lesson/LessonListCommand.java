@@ -48,7 +48,7 @@ final class LessonListCommand extends BaseLessonCommand {
             printer().line(Json.write(rows));
             return ExitCodes.OK;
         }
-        var table = new TerminalTable("NO", "LESSON", "MIN", "STATE", "TRACK", "TITLE");
+        var table = new TerminalTable("NO", "LESSON", "MIN", "STATE", "TRACK", "TITLE").withOptional("MIN", "TRACK");
         for (var lesson : catalog.inCourseOrder()) {
             int i = catalog.sources().indexOf(lesson);
             var row = rows.get(i);

@@ -115,7 +115,8 @@ public final class LabsCommand implements Callable<Integer> {
     }
 
     private static TerminalTable table(List<Row> rows) {
-        var table = new TerminalTable("SEAT", "USER", "HEALTHY", "ENGINE", "DRIVER", "FIRST NODE", "FOLDER");
+        var table = new TerminalTable("SEAT", "USER", "HEALTHY", "ENGINE", "DRIVER", "FIRST NODE", "FOLDER")
+                .withOptional("DRIVER", "ENGINE", "FIRST NODE");
         for (var row : rows) {
             var info = row.lab().descriptor();
             table.row(

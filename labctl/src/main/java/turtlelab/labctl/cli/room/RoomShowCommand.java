@@ -80,7 +80,8 @@ final class RoomShowCommand extends BaseRoomCommand {
         if (rows.isEmpty()) {
             return List.of("Nobody has joined yet.");
         }
-        var table = new TerminalTable("SEAT", "NAME", "STATE", "LESSON", "STEP", "SINCE", "ATTEMPTS", "HINTS");
+        var table = new TerminalTable("SEAT", "NAME", "STATE", "LESSON", "STEP", "SINCE", "ATTEMPTS", "HINTS")
+                .withOptional("HINTS", "ATTEMPTS", "SINCE");
         rows.forEach(row -> table.row(cells(row)));
         return table.lines(options.session().terminal().width());
     }

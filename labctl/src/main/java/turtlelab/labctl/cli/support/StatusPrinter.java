@@ -56,7 +56,8 @@ public final class StatusPrinter {
 
     /** A row for each of these nodes and for each member that is no node, then what does not fit into a row. */
     public static List<String> table(LabStatus probe, LabDiagnosis diagnosis, List<NodeSpec> nodes, Terminal terminal) {
-        var table = new TerminalTable("NAME", "ID", "ROLE", "TERM", "COMMIT", "APPLIED", "HEALTH", "PID", "RSS");
+        var table = new TerminalTable("NAME", "ID", "ROLE", "TERM", "COMMIT", "APPLIED", "HEALTH", "PID", "RSS")
+                .withOptional("RSS", "PID", "APPLIED", "COMMIT", "ID", "TERM");
         var reports = nodes.stream().map(probe::report).toList();
         reports.forEach(report -> table.row(cells(report, probe)));
         if (nodes.size() == probe.reports().size()) {

@@ -42,7 +42,8 @@ record TimePrinter(
     }
 
     private List<String> table(int width) {
-        var table = new TerminalTable("HELD", "FROM", "TO", "KIND", "TERM", "INDEX", "ENTRIES");
+        var table = new TerminalTable("HELD", "FROM", "TO", "KIND", "TERM", "INDEX", "ENTRIES")
+                .withOptional("ENTRIES", "INDEX");
         for (var message : held.subList(0, Math.min(held.size(), MAX_ROWS))) {
             table.row(
                     Long.toString(message.number()),

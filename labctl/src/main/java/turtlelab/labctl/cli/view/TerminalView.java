@@ -73,7 +73,8 @@ final class TerminalView {
         }
         int width = session.terminal().width() - 1;
         var viewTable = new ViewTable(update.view());
-        var table = new TerminalTable(ViewTable.HEADINGS.toArray(String[]::new));
+        var table =
+                new TerminalTable(ViewTable.HEADINGS.toArray(String[]::new)).withOptional("APPLIED", "WRITTEN", "LOG");
         viewTable.rows().forEach(row -> table.row(row.toArray(String[]::new)));
         return Stream.of(viewTable.head(), List.of(""), table.lines(width), List.of(""), latest)
                 .flatMap(Collection::stream)
