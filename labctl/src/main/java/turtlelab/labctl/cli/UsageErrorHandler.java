@@ -1,6 +1,7 @@
 package turtlelab.labctl.cli;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -10,6 +11,7 @@ import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.TypeConversionException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
 /** A formatter of command-line usage errors that suggests the correct usage. */
@@ -43,6 +45,14 @@ record UsageErrorHandler(ParameterException failure) {
     }
 
     private String other(CommandSpec command) {
+        var argument = failure.getArgSpec();
+        if (argument != null
+                && failure.getCause() instanceof TypeConversionException
+                && argument.auxiliaryTypes()[0].isEnum()) {
+            var name = argument instanceof OptionSpec option ? option.longestName() : argument.paramLabel();
+            var choices = String.join(", ", argument.completionCandidates()).toLowerCase(Locale.ROOT);
+            return "%s: '%s' is not valid: use one of %s".formatted(name, failure.getValue(), choices);
+        }
         return message().equals("Missing required subcommand")
                 ? "a command is missing: "
                         + String.join(", ", command.subcommands().keySet())
@@ -65,6 +75,9 @@ record UsageErrorHandler(ParameterException failure) {
         }
         var suggestion = command.qualifiedName() + " " + nearest.get();
         var question = "%s; did you mean `%s`?".formatted(unknown, suggestion);
+        if (suggestion.endsWith(" --empty")) {
+            return question + "\nIt starts a new cluster without keys.";
+        }
         if (!suggestion.equals(DOWN)) {
             return question;
         }

@@ -103,7 +103,10 @@ public record DnsConsistencyCheck(String domain, Dns dns, Duration timeout) {
                     .map(target -> "http://" + target.hostPort())
                     .toList();
         } catch (DnsLookupException e) {
-            findings.add(new Finding(true, String.valueOf(e.getMessage()), "labctl dns add"));
+            var fix = e.missing()
+                    ? "labctl dns add NODE ADDRESS"
+                    : "start `labctl dns serve`, or name the server with --server";
+            findings.add(new Finding(true, String.valueOf(e.getMessage()), fix));
             return List.of();
         }
     }

@@ -41,6 +41,17 @@ class UsageErrorHandlerTest {
         "log, logs",
         "member, ctl member",
         "get, ctl get",
+        "etcdctl, ctl",
+        "ui, view",
+        "dashboard, view",
+        "top, status --watch",
+        "stat, status",
+        "reset, restart --empty",
+        "set, ctl set",
+        "backup, ctl snapshot save FILE",
+        "restore, restart --from FILE",
+        "reload, restart",
+        "shrink, remove",
         "heal, fault heal",
         "inject, fault add",
         "partition, fault add partition",
@@ -93,5 +104,26 @@ class UsageErrorHandlerTest {
     @Test
     void downWithANodeNamesTheCommandsForOneNode() {
         assertThat(labctl("down", "turtle2").err()).contains("`labctl stop NODE`", "`labctl remove NODE`");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "fault ls, fault list",
+        "fault rm, fault heal",
+        "fault reset, fault add reset",
+        "dns remove, dns rm",
+        "certs ls, certs show"
+    })
+    void aSynonymWithinAGroupGetsASuggestion(String line, String command) {
+        assertThat(labctl(line.split(" ", -1)).err()).contains("did you mean `labctl " + command + "`?");
+    }
+
+    @Test
+    void aWrongChoiceListsTheRightOnesAsUsersSpellThem() {
+        assertThat(labctl("what-if", "isolate").err())
+                .contains("ACTION: 'isolate' is not valid: use one of kill, stop");
+        assertThat(labctl("check", "--workload", "cas,foo").err())
+                .contains("--workload: ", "use one of keys, cas", "sleepy-holder")
+                .doesNotContainIgnoringCase("sleepy_holder");
     }
 }

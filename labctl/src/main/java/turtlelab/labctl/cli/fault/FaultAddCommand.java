@@ -134,6 +134,12 @@ final class FaultAddCommand implements Callable<Integer> {
                     : "is damaged, and too few members are left to heal it. `labctl status` names the recovery";
             streams.err().printf("The data of %s %s.%n", String.join(", ", fault.nodes()), next);
         }
+        if (spec.kind() == FaultKind.PARTITION && spec.groups().size() == 1 && args.size() > 2) {
+            streams.err()
+                    .printf(
+                            "These nodes are on one side. To separate them, write `%s`.%n",
+                            String.join(" / ", spec.names()));
+        }
         if (fault.kind().effect() == FaultKind.Effect.DNS) {
             streams.err().println("It acts on a `labctl dns serve` that runs in this lab's folder.");
         }

@@ -48,5 +48,8 @@ final class RoomHelpCommand extends BaseRoomCommand {
                     e);
         }
         print(lower ? "Your hand is down." : "Your hand is up. `labctl room` shows the answer.");
+        if (!lower && question.isEmpty()) {
+            print("For the commands of a room, lower it with --lower, and see `labctl help room`.");
+        }
     }
 }

@@ -194,7 +194,7 @@ class StartActionTest {
         lab.signal(lab.spec().node("turtle3"), Signal.KILL);
         driver.cluster().drop("turtle3");
         start(nodes);
-        var fix = "it is not a member of the cluster: run `labctl replace turtle3`";
+        var fix = "it is not a member of the cluster: run `labctl replace turtle3`, or `labctl remove turtle3`";
         assertThat(progress.told()).contains("turtle3: " + fix);
         assertThat(new ClusterProbe(lab).probe().isHealthy()).isTrue();
         assertThatThrownBy(() -> start(List.of("turtle3")))
