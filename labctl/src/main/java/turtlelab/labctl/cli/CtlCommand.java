@@ -85,8 +85,10 @@ final class CtlCommand {
     /**
      * The environment, with the lab's endpoints if no others are given. It says so if the command goes anywhere else
      * than to a lab in the current folder.
+     *
+     * @param isTopLevel false for a line of a lesson or a page, which has a folder of its own
      */
-    static Map<String, String> environment(CliSession session, List<String> args) {
+    static Map<String, String> environment(CliSession session, List<String> args, boolean isTopLevel) {
         var env = new HashMap<>(session.environment());
         if (session.seat().isPresent()) {
             env.keySet().removeAll(ENDPOINT_VARIABLES); // they may be those of another seat
@@ -104,7 +106,10 @@ final class CtlCommand {
         var effect = line.map(CtlEffect::of).orElse(CtlEffect.NONE);
         var lab = LabFinder.findIn(session);
         if (lab.isPresent()) {
-            env.put(ENDPOINTS, OptionValues.url(endpointsOf(lab.get(), session, args, effect)));
+            if (effect == CtlEffect.CHANGE && isTopLevel) {
+                new TargetNotice(session).announceFolder(lab.get().folder());
+            }
+            env.put(ENDPOINTS, OptionValues.url(endpointsOf(lab.get(), args, effect)));
             return env;
         }
         var ofSeat = session.seat().map(it -> it.serviceAddress(Ports.STANDARD.client()));
@@ -140,10 +145,7 @@ final class CtlCommand {
         return line.command().startsWith("v2 ");
     }
 
-    private static String endpointsOf(LiveLab lab, CliSession session, List<String> args, CtlEffect effect) {
-        if (effect == CtlEffect.CHANGE) {
-            new TargetNotice(session).announceFolder(lab.folder());
-        }
+    private static String endpointsOf(LiveLab lab, List<String> args, CtlEffect effect) {
         if (effect != CtlEffect.NONE) {
             new ClusterProbe(lab).requireOwnEndpoints();
         }

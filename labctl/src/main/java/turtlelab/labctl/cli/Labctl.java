@@ -231,7 +231,7 @@ public final class Labctl implements CliSession.Source, CommandInterpreter {
     }
 
     private int ctl(List<String> args) {
-        var environment = CtlCommand.environment(session, args);
+        var environment = CtlCommand.environment(session, args, isTopLevel);
         return EtcdctlMain.runGuarded(args, CtlCommand.inLab(setting(environment), session, args));
     }
 

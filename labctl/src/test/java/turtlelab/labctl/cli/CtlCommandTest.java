@@ -31,7 +31,8 @@ class CtlCommandTest {
     void onlyAFlagThatNamesEndpointsReplacesThoseOfTheSeat(String line, boolean isSupplied) {
         var session = Labctl.session(Map.of(), folder).on(new Seat(7));
 
-        assertThat(CtlCommand.environment(session, List.of(line.split(" ", -1))).containsKey("ETCDCTL_ENDPOINTS"))
+        assertThat(CtlCommand.environment(session, List.of(line.split(" ", -1)), true)
+                        .containsKey("ETCDCTL_ENDPOINTS"))
                 .isEqualTo(isSupplied);
     }
 }

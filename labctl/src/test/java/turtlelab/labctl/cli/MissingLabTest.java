@@ -47,7 +47,7 @@ class MissingLabTest {
     }
 
     private String prepare(CliSession session, String line) {
-        CtlCommand.environment(session, List.of(line.split(" ", -1)));
+        CtlCommand.environment(session, List.of(line.split(" ", -1)), true);
         return err.toString(UTF_8);
     }
 
