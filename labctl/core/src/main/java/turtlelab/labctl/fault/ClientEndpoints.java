@@ -18,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import turtlelab.common.base.Deadline;
 import turtlelab.common.text.AtomicFile;
@@ -119,6 +120,16 @@ public record ClientEndpoints(LiveLab lab) {
         try (var _ = FaultLock.acquire(lab)) {
             write(all().stream().filter(it -> !clients.contains(it.client())).toList());
             clients.forEach(it -> FileTree.remove(usedMarker(it)));
+        }
+    }
+
+    /** Closes the endpoints of the nodes that have left the lab. */
+    public void closeOrphans() throws InterruptedException {
+        Predicate<Endpoint> isOfLab = it -> lab.spec().nodeNames().contains(it.node());
+        if (!all().stream().allMatch(isOfLab)) {
+            try (var _ = FaultLock.acquire(lab)) {
+                write(all().stream().filter(isOfLab).toList());
+            }
         }
     }
 

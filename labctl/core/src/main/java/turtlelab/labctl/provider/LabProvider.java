@@ -11,6 +11,7 @@ import turtlelab.common.labclock.ClockSpeed;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.machine.MachineDriver;
+import turtlelab.labctl.fault.ClientEndpoints;
 import turtlelab.labctl.fault.FaultDiagnosis;
 import turtlelab.labctl.fault.FaultInjector;
 import turtlelab.labctl.fault.FaultStore;
@@ -177,12 +178,21 @@ public final class LabProvider {
      * @param unpublish called for each node once it is no member
      */
     public void remove(List<NodeSpec> nodes, Consumer<NodeSpec> unpublish) throws InterruptedException {
-        new RemoveAction(lab, progress, this::diagnose, unpublish).run(nodes);
-        Predicate<Fault> isOrphaned = fault -> nodes.stream().anyMatch(it -> fault.targets(it.name()))
-                && Collections.disjoint(fault.nodes(), lab.spec().nodeNames());
+        try {
+            new RemoveAction(lab, progress, this::diagnose, unpublish).run(nodes);
+        } finally { // some of the nodes may have left before a failure
+            releaseRemoved(nodes);
+        }
+    }
+
+    private void releaseRemoved(List<NodeSpec> nodes) throws InterruptedException {
+        var left = lab.spec().nodeNames();
+        Predicate<Fault> isOrphaned = fault -> Collections.disjoint(fault.nodes(), left)
+                && nodes.stream().anyMatch(it -> !left.contains(it.name()) && fault.targets(it.name()));
         if (new FaultStore(lab.faultDaemon()).read().faults().stream().anyMatch(isOrphaned)) {
             faults.heal(isOrphaned);
         }
+        new ClientEndpoints(lab).closeOrphans();
     }
 
     /** Moves the data of these nodes aside, and makes them new members of the cluster. */

@@ -31,6 +31,7 @@ import turtlelab.labctl.render.ProgressReporter;
 /** A real kube-apiserver that stores its objects in the lab, and optionally its controllers. */
 public final class KubeControlPlane {
     private static final String SAVED_PORT = "kube-port";
+    private static final String SAVED_HOST = "kube-host";
     private static final int DEFAULT_PORT = 6443;
 
     /** Longer than the apiserver's own two seconds for etcd. */
@@ -97,6 +98,7 @@ public final class KubeControlPlane {
         if (check.isProblem()) {
             throw LabException.refused(check.what() + ": " + check.fix());
         }
+        lab.folder().save(SAVED_HOST, host()); // the first node may leave the lab
         lab.folder().save(SAVED_PORT, String.valueOf(port));
         credentials.create(host(), port);
     }
@@ -228,7 +230,9 @@ public final class KubeControlPlane {
 
     /** The first node's loopback address, which no other lab has, or 127.0.0.1 on a host that lacks it. */
     private String host() {
-        var own = lab.spec().nodes().getFirst().local();
+        var own = lab.folder()
+                .saved(SAVED_HOST)
+                .orElse(lab.spec().nodes().getFirst().local());
         return HostPorts.canListen(own, 0) ? own : NodeSpec.SHARED_ADDRESS;
     }
 

@@ -3,9 +3,11 @@ package turtlelab.labctl.lab.action;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import turtlelab.drivers.api.MachineState;
+import turtlelab.labctl.fault.ClientEndpoints;
 import turtlelab.labctl.fault.FaultStore;
 import turtlelab.labctl.fault.model.FaultSpec;
 import turtlelab.labctl.fixture.FakeLabFixture;
@@ -102,13 +104,16 @@ class RemoveActionTest extends FakeLabFixture {
     }
 
     @Test
-    void aLaterNodeOfTheSameNameInheritsNoFaultAndNoSetting() throws InterruptedException {
+    void aLaterNodeOfTheSameNameInheritsNoFaultSettingOrClientEndpoint() throws InterruptedException {
         up(3);
         provider.reconfigure(lab.spec().withSettings(lab.spec().settings().with("turtle3:log-level", "debug")));
         provider.faults().add(FaultSpec.parse("kill turtle3"), false);
+        var staying = new ClientEndpoints.Endpoint("app", "turtle1", 1);
+        new ClientEndpoints(lab).write(List.of(staying, new ClientEndpoints.Endpoint("app", "turtle3", 2)));
 
         remove("turtle3");
 
+        assertThat(new ClientEndpoints(lab).all()).containsExactly(staying);
         assertThat(new FaultStore(lab.faultDaemon()).read().faults()).isEmpty();
         var added = provider.add("turtle3", true, Duration.ZERO);
         assertThat(lab.conf(added).get("ETCD_LOG_LEVEL")).isEmpty();
