@@ -28,10 +28,11 @@ public enum JoinOutputFormat {
             "name",
             "data-dir");
 
+    /** Unlike Requires, Wants lets the node start on a host that has no such unit. */
     private static final String DROPIN_HEADER = """
             [Unit]
             After=elastic-etcd.service
-            Requires=elastic-etcd.service
+            Wants=elastic-etcd.service
 
             [Service]
             """;

@@ -32,7 +32,7 @@ class JoinOutputFormatTest {
         assertThat(JoinOutputFormat.DROPIN.print(SETTINGS, false)).isEqualTo("""
                         [Unit]
                         After=elastic-etcd.service
-                        Requires=elastic-etcd.service
+                        Wants=elastic-etcd.service
 
                         [Service]
                         Environment="ETCD_INITIAL_CLUSTER=n1=http://h1:2380,n2=http://h2:2380"

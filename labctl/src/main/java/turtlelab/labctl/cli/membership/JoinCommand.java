@@ -5,7 +5,6 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -21,7 +20,6 @@ import turtlelab.common.membership.join.JoinRequest;
 import turtlelab.common.membership.join.JoinResult;
 import turtlelab.common.membership.join.JoinStrategy;
 import turtlelab.common.membership.join.Joiner;
-import turtlelab.common.membership.join.LearnerPromotion;
 import turtlelab.common.membership.join.MemberSource;
 import turtlelab.common.membership.join.MemberSources;
 import turtlelab.common.tls.TlsFiles;
@@ -96,12 +94,8 @@ public final class JoinCommand implements Callable<Integer> {
     @Option(names = "--explain", description = "Print every probe, decision and quorum calculation to stderr.")
     private boolean explain;
 
-    @Option(
-            names = "--wait",
-            paramLabel = "DURATION",
-            description =
-                    "After printing, wait until the node has started and caught up, and promote it to voting member.")
-    private Optional<String> wait = Optional.empty();
+    @Mixin
+    private final PromotionOptions promotion = new PromotionOptions();
 
     @Override
     public Integer call() throws InterruptedException {
@@ -112,6 +106,11 @@ public final class JoinCommand implements Callable<Integer> {
         var source = source(environment);
         var log = new JoinJournal();
         var request = request(name, dataDir, environment);
+        var inherited = promotion.inheritedJoin();
+        if (inherited.isPresent()) {
+            promotion.finish(inherited.get(), request, name, run);
+            return ExitCodes.OK;
+        }
         var result = new Joiner(source, request, Clock.SYSTEM, log).run();
         if (explain || dryRun || flags.verbosity > 0) {
             log.lines().forEach(run::printErr);
@@ -124,12 +123,8 @@ public final class JoinCommand implements Callable<Integer> {
         var out = run.session().streams().out();
         out.print(output.print(JoinSettings.of(settings), export));
         out.flush();
-        if (wait.isPresent() && result instanceof JoinResult.Join joined && !dryRun) {
-            promote(joined, request, OptionValues.duration("--wait", wait.get()));
-        } else if (result instanceof JoinResult.Join joined && joined.learner() && !dryRun) {
-            run.printErr(("%s joins as a learner: once it runs, `etcdctl member promote %x` makes it a voter."
-                            + " With --no-learner it votes at once.")
-                    .formatted(name, joined.id()));
+        if (result instanceof JoinResult.Join joined && !dryRun) {
+            promotion.finish(joined, request, name, run);
         }
         return ExitCodes.OK;
     }
@@ -263,15 +258,6 @@ public final class JoinCommand implements Callable<Integer> {
             case DOWN -> LabException.Kind.UNAVAILABLE;
             case RACE -> LabException.Kind.RACE;
         };
-    }
-
-    private void promote(JoinResult.Join joined, JoinRequest request, Duration limit) throws InterruptedException {
-        var why = LearnerPromotion.of(joined, request.client(), Clock.SYSTEM).await(joined.id(), limit);
-        if (why.isPresent()) {
-            throw LabException.unavailable(
-                    "%x was not promoted after %d s: %s".formatted(joined.id(), limit.toSeconds(), why.get()));
-        }
-        run.printErr("%x promoted to voting member".formatted(joined.id()));
     }
 
     private static void require(boolean condition, String message) {
