@@ -104,6 +104,7 @@ final class LessonTestCommand extends BaseLessonCommand {
     private boolean passes(Candidate candidate) throws IOException, InterruptedException {
         var context = context();
         var name = candidate.lesson().name();
+        context.showProgress("Testing " + name);
         var folder = Files.createTempDirectory("lesson").toRealPath();
         Files.writeString(folder.resolve(LabFile.NAME), "nodes: 3\n");
         long began = context.time().nanos();

@@ -55,7 +55,8 @@ public final class RoomCommand extends BaseRoomCommand {
             SharingNotices.of(membership.get()).forEach(this::print);
             silentSince.map(SharingNotices::unreachable).ifPresent(this::print);
         } else {
-            print("You have not joined a room, and share nothing. `labctl room join ADDRESS` joins one.");
+            print("You have not joined a room, and share nothing."
+                    + " `labctl room join ADDRESS --code CODE` joins one.");
         }
         if (!json) {
             new ProgressStore(options.folder()).notice().ifPresent(it -> print("\nYour trainer says:\n" + it));

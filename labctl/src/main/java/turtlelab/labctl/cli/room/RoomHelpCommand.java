@@ -29,7 +29,8 @@ final class RoomHelpCommand extends BaseRoomCommand {
     private boolean lower;
 
     static LabException inNoRoom() {
-        return OptionValues.invalid("you have not joined a room: `labctl room join ADDRESS` joins one,"
+        return OptionValues.invalid("you have not joined a room: "
+                + "`labctl room join ADDRESS --code CODE` joins one,"
                 + " and `labctl room --help` explains it");
     }
 

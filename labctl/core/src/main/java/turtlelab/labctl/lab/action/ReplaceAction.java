@@ -138,6 +138,7 @@ public final class ReplaceAction {
     private LabStatus probeWithoutCopies(List<NodeSpec> nodes) throws InterruptedException {
         var status = new ClusterProbe(lab).settle();
         if (status.reports().stream().anyMatch(it -> it.isCutOff() && !nodes.contains(it.node()))) {
+            progress.note("waiting a few seconds, in case an election is under way");
             status = new ClusterProbe(lab).examine(); // a read also fails during an election
         }
         var reports = status.reports();
