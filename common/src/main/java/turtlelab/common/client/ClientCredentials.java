@@ -15,12 +15,10 @@ import turtlelab.common.tls.Tls;
 public record ClientCredentials(
         Tls tls, Tls peerTls, boolean prefersTls, Optional<Login> login, Supplier<Tls> userTls) {
 
-    private static final Supplier<Tls> NO_USER = () -> Tls.NONE;
-
     public static final ClientCredentials NONE = of(Tls.NONE, Optional.empty());
 
     public ClientCredentials(Tls tls, Tls peerTls, boolean prefersTls, Optional<Login> login) {
-        this(tls, peerTls, prefersTls, login, NO_USER);
+        this(tls, peerTls, prefersTls, login, () -> Tls.NONE);
     }
 
     /** Uses one certificate for both ports. */
