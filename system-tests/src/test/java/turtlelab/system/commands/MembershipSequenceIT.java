@@ -170,13 +170,11 @@ class MembershipSequenceIT {
                 var follower = Json.read(lab.succeed("status follower --json")).get(0);
                 var name = follower.path("name").asText();
                 // A cluster refuses the removal until its members have been connected for five seconds.
+                var id = follower.path("id").asText();
                 eventually(
                         "the member is removed",
-                        () -> lab.run("ctl member remove " + follower.path("id").asText())
-                                                .exitCode()
-                                        == 0
-                                || !lab.succeed("ctl member list").contains(name),
-                        it -> it);
+                        () -> lab.run("ctl member remove " + id).output(),
+                        it -> it.contains("removed from cluster") || it.contains("member not found"));
                 eventually(
                         "status offers remove",
                         () -> lab.run("status").output(),

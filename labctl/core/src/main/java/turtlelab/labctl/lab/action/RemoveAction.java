@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import turtlelab.common.base.Deadline;
 import turtlelab.common.client.NodeStatus;
 import turtlelab.common.client.RetryLoop;
@@ -148,14 +149,15 @@ public record RemoveAction(
         var result = clientOf(leader)
                 .update(it -> it.transferLeadership(successor.member().id()));
         var patience = result.toOptional().isPresent() ? RetryLoop.TIMEOUT : Duration.ofSeconds(2);
+        Predicate<NodeStatus> hasOtherLeader =
+                it -> it.knowsALeader() && it.leader() != leader.member().id();
+        var client = clientOf(successor);
         boolean hasMoved = Deadline.in(patience, lab.time())
                 .await(
                         POLL_INTERVAL,
-                        () -> clientOf(successor)
-                                .status()
+                        () -> client.status()
                                 .toOptional()
-                                .filter(it -> it.knowsALeader()
-                                        && it.leader() != leader.member().id())
+                                .filter(hasOtherLeader)
                                 .isPresent());
         if (!hasMoved) {
             var why = result instanceof NodeResult.Failure<Boolean>(var text) ? text : "see `labctl status`";
