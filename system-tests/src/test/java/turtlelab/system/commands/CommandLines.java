@@ -82,7 +82,7 @@ final class CommandLines {
         var printer = new PrintStream(text, true, UTF_8);
         var session = Labctl.session(Map.of(), Path.of("").toAbsolutePath())
                 .with(new StdStreams(InputStream.nullInputStream(), printer, printer), Terminal.none());
-        new Labctl(session).run(("help " + command).split(" ", -1));
+        new Labctl(session).run(("help " + command).strip().split(" ", -1));
         return text.toString(UTF_8);
     }
 }

@@ -11,7 +11,7 @@ class SuggestedCommandsTest {
     @ParameterizedTest
     @ValueSource(strings = {"frob", "status --frob", "fault frob", "ctl frob", "help fault frob", "down now"})
     void aCommandThatLabctlRefusesIsFound(String line) {
-        assertThat(SuggestedCommands.findInvalid("run `labctl up`, or `labctl " + line + "`"))
+        assertThat(SuggestedCommands.findInvalid("run `labctl help`, or `labctl " + line + "`"))
                 .hasSize(1);
     }
 
