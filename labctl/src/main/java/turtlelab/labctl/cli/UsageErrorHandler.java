@@ -1,6 +1,7 @@
 package turtlelab.labctl.cli;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -10,6 +11,7 @@ import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.TypeConversionException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
 /** A formatter of command-line usage errors that suggests the correct usage. */
@@ -19,8 +21,8 @@ record UsageErrorHandler(ParameterException failure) {
     /** The words that other tools take for the whole lab, as in {@code kind delete cluster}. */
     private static final Set<String> WHOLE_LAB = Set.of("all", "cluster", "lab");
 
-    private static final String ONE_NODE = "\n`labctl stop NODE` stops one node."
-            + " `labctl ctl member remove ID` removes its member, and `labctl status` shows the IDs.";
+    private static final String ONE_NODE =
+            "\n`labctl stop NODE` stops one node, and `labctl remove NODE` takes it out of the lab.";
 
     /** The command name, the error, and a pointer to the help. */
     List<String> lines() {
@@ -43,8 +45,13 @@ record UsageErrorHandler(ParameterException failure) {
     }
 
     private String other(CommandSpec command) {
-        if (message().startsWith("Unknown subcommand")) { // as the argument of help
-            return unknownCommand(command, List.of(failure.getValue()));
+        var argument = failure.getArgSpec();
+        if (argument != null
+                && failure.getCause() instanceof TypeConversionException
+                && argument.auxiliaryTypes()[0].isEnum()) {
+            var name = argument instanceof OptionSpec option ? option.longestName() : argument.paramLabel();
+            var choices = String.join(", ", argument.completionCandidates()).toLowerCase(Locale.ROOT);
+            return "%s: '%s' is not valid: use one of %s".formatted(name, failure.getValue(), choices);
         }
         return message().equals("Missing required subcommand")
                 ? "a command is missing: "
@@ -68,6 +75,9 @@ record UsageErrorHandler(ParameterException failure) {
         }
         var suggestion = command.qualifiedName() + " " + nearest.get();
         var question = "%s; did you mean `%s`?".formatted(unknown, suggestion);
+        if (suggestion.endsWith(" --empty")) {
+            return question + "\nIt starts a new cluster without keys.";
+        }
         if (!suggestion.equals(DOWN)) {
             return question;
         }

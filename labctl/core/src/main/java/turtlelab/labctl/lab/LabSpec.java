@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.local.LocalDriver;
@@ -96,9 +95,13 @@ public record LabSpec(
                 : ports;
     }
 
+    public List<String> nodeNames() {
+        return nodes.stream().map(NodeSpec::name).toList();
+    }
+
     /** The node names, separated by commas. */
     public String names() {
-        return nodes.stream().map(NodeSpec::name).collect(Collectors.joining(", "));
+        return String.join(", ", nodeNames());
     }
 
     public LabSpec withDriver(String other) {
@@ -111,6 +114,16 @@ public record LabSpec(
 
     public LabSpec withNodes(List<NodeSpec> others) {
         return new LabSpec(driver, engine, token, heap, ports, box, others, settings, tls, binaries);
+    }
+
+    /** The same lab without this node, whose settings and program must not pass to a later node of its name. */
+    public LabSpec without(NodeSpec node) {
+        var others = new ArrayList<>(nodes);
+        others.remove(node);
+        var programs = new HashMap<>(binaries);
+        programs.remove(node.name());
+        return new LabSpec(
+                driver, engine, token, heap, ports, box, others, settings.without(node.name()), tls, programs);
     }
 
     public LabSpec withHeap(String other) {

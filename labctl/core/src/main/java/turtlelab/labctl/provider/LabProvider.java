@@ -2,12 +2,16 @@ package turtlelab.labctl.provider;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import turtlelab.common.labclock.ClockSpeed;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.machine.MachineDriver;
+import turtlelab.labctl.fault.ClientEndpoints;
 import turtlelab.labctl.fault.FaultDiagnosis;
 import turtlelab.labctl.fault.FaultInjector;
 import turtlelab.labctl.fault.FaultStore;
@@ -28,6 +32,7 @@ import turtlelab.labctl.lab.action.ForceNewCluster;
 import turtlelab.labctl.lab.action.HealthWaiter;
 import turtlelab.labctl.lab.action.ProvisionAction;
 import turtlelab.labctl.lab.action.RecoverAction;
+import turtlelab.labctl.lab.action.RemoveAction;
 import turtlelab.labctl.lab.action.ReplaceAction;
 import turtlelab.labctl.lab.action.ResetAction;
 import turtlelab.labctl.lab.action.RestartAction;
@@ -175,11 +180,38 @@ public final class LabProvider {
      * @param startDelay the time between adding the member and starting it
      */
     public NodeSpec add(String name, boolean asLearner, Duration startDelay) throws InterruptedException {
+        if (!name.isEmpty() && !lab.spec().nodeNames().contains(name)) {
+            NodeNames.requireUsable(name, lab);
+        }
         try (var _ = operations.begin("add " + name, List.of())) {
             return new AddNodeAction(
                             lab, progress, new AddNodeAction.Options(asLearner, startDelay, timeout), this::diagnose)
                     .run(name);
         }
+    }
+
+    /**
+     * Shrinks the cluster and the lab by these nodes, and keeps their data in the lab's folder. The faults that
+     * concerned only them end.
+     *
+     * @param unpublish called for each node once it is no member
+     */
+    public void remove(List<NodeSpec> nodes, Consumer<NodeSpec> unpublish) throws InterruptedException {
+        try (var _ = operations.begin("remove", nodes)) {
+            new RemoveAction(lab, progress, this::diagnose, unpublish).run(nodes);
+        } finally { // some of the nodes may have left before a failure
+            releaseRemoved(nodes);
+        }
+    }
+
+    private void releaseRemoved(List<NodeSpec> nodes) throws InterruptedException {
+        var left = lab.spec().nodeNames();
+        Predicate<Fault> isOrphaned = fault -> Collections.disjoint(fault.nodes(), left)
+                && nodes.stream().anyMatch(it -> !left.contains(it.name()) && fault.targets(it.name()));
+        if (new FaultStore(lab.faultDaemon()).read().faults().stream().anyMatch(isOrphaned)) {
+            faults.heal(isOrphaned);
+        }
+        new ClientEndpoints(lab).closeOrphans();
     }
 
     /** Moves the data of these nodes aside, and makes them new members of the cluster. */

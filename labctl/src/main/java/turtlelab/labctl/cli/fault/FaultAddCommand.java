@@ -1,9 +1,5 @@
 package turtlelab.labctl.cli.fault;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import java.io.BufferedReader;
-import java.io.InputStreamReader;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +10,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import turtlelab.common.base.Json;
+import turtlelab.labctl.cli.support.Confirmation;
 import turtlelab.labctl.cli.support.FaultPrinter;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.fault.FaultStore;
@@ -137,6 +134,12 @@ final class FaultAddCommand implements Callable<Integer> {
                     : "is damaged, and too few members are left to heal it. `labctl status` names the recovery";
             streams.err().printf("The data of %s %s.%n", String.join(", ", fault.nodes()), next);
         }
+        if (spec.kind() == FaultKind.PARTITION && spec.groups().size() == 1 && args.size() > 2) {
+            streams.err()
+                    .printf(
+                            "These nodes are on one side. To separate them, write `%s`.%n",
+                            String.join(" / ", spec.names()));
+        }
         if (fault.kind().effect() == FaultKind.Effect.DNS) {
             streams.err().println("It acts on a `labctl dns serve` that runs in this lab's folder.");
         }
@@ -157,15 +160,6 @@ final class FaultAddCommand implements Callable<Integer> {
     }
 
     private boolean confirm(String warning) {
-        var streams = options.session().streams();
-        if (!options.session().terminal().live()) {
-            return false;
-        }
-        streams.err().print(warning + " Continue? [y/N] ");
-        streams.err().flush();
-        return new BufferedReader(new InputStreamReader(streams.in(), UTF_8))
-                .lines()
-                .limit(1)
-                .anyMatch(it -> it.matches("(?i)\\s*y(es)?\\s*"));
+        return options.session().terminal().live() && new Confirmation(options.session()).ask(warning);
     }
 }

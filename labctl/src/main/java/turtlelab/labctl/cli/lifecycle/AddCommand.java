@@ -7,7 +7,9 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import turtlelab.labctl.cli.support.LabOptions;
+import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.cli.support.TimeoutOption;
+import turtlelab.labctl.dns.DnsRegistration;
 import turtlelab.labctl.provider.LabProvider;
 import turtlelab.labctl.render.ExitCodes;
 
@@ -40,11 +42,16 @@ public final class AddCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
+        if (name.matches("[0-9]+")) {
+            throw OptionValues.invalid(
+                    "'%s' cannot name a node. `labctl add` adds one node: run it once for each".formatted(name));
+        }
         var lab = options.existing();
         var session = options.session();
 
         try (var progress = session.progress(INTERRUPT_HINT)) {
             var node = new LabProvider(lab, progress, timeout.limit(lab)).add(name, !voter, Duration.ZERO);
+            DnsRegistration.of(lab).ifPresent(it -> it.publish(lab, node, progress));
             session.streams().out().println(node.name() + " " + lab.endpoint(node));
         }
         return ExitCodes.OK;

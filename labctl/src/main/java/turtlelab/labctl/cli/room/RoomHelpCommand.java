@@ -29,7 +29,8 @@ final class RoomHelpCommand extends BaseRoomCommand {
     private boolean lower;
 
     static LabException inNoRoom() {
-        return OptionValues.invalid("you have not joined a room: `labctl room join ADDRESS` joins one,"
+        return OptionValues.invalid("you have not joined a room: "
+                + "`labctl room join ADDRESS --code CODE` joins one,"
                 + " and `labctl room --help` explains it");
     }
 
@@ -48,5 +49,8 @@ final class RoomHelpCommand extends BaseRoomCommand {
                     e);
         }
         print(lower ? "Your hand is down." : "Your hand is up. `labctl room` shows the answer.");
+        if (!lower && question.isEmpty()) {
+            print("For the commands of a room, lower it with --lower, and see `labctl help room`.");
+        }
     }
 }

@@ -59,7 +59,8 @@ public final class StatusPrinter {
     public static List<String> table(
             LabStatus snapshot, LabDiagnosis diagnosis, List<NodeSpec> nodes, Terminal terminal) {
         var probe = diagnosis.status().orElse(snapshot);
-        var table = new TerminalTable("NAME", "ID", "ROLE", "TERM", "COMMIT", "APPLIED", "HEALTH", "PID", "RSS");
+        var table = new TerminalTable("NAME", "ID", "ROLE", "TERM", "COMMIT", "APPLIED", "HEALTH", "PID", "RSS")
+                .withOptional("RSS", "PID", "APPLIED", "COMMIT", "ID", "TERM");
         var reports = nodes.stream().map(probe::report).toList();
         reports.forEach(report -> table.row(cells(report, probe)));
         if (nodes.size() == probe.reports().size()) {

@@ -3,6 +3,7 @@ package turtlelab.labctl.lab.diagnosis;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.labctl.cert.CertStatus;
@@ -225,10 +226,17 @@ record RepairPlanner(Evidence evidence, List<Finding> findings) {
                 .withRemark(
                         "to move %s data aside and copy the cluster's".formatted(nodes.size() == 1 ? "its" : "their")
                                 + RecoveryPlanner.restoreHint(evidence.status())
-                                + evidence.describeDisplacedCopies(nodes));
+                                + evidence.describeDisplacedCopies(nodes)
+                                + offerRemoval());
         return nodesWith(Cause.FOREIGN_DATA, Cause.DATA_DIVERGED, Cause.REMOVED).isEmpty()
                 ? step
                 : step.withLoss(Loss.UNSHARED_KEYS);
+    }
+
+    /** The user may have removed the member on purpose, which a replacement would undo. */
+    private String offerRemoval() {
+        var names = nodesWith(Cause.REMOVED).stream().map(NodeSpec::name).collect(Collectors.joining(" "));
+        return names.isEmpty() ? "" : " (or `labctl remove %s` to finish the removal)".formatted(names);
     }
 
     private List<RepairStep> clearAlarms() {
