@@ -31,6 +31,7 @@ final class NearestSteps {
             "is",
             "are",
             "be",
+            "doe", // the stem of "does"
             "should",
             "i",
             "of",
