@@ -51,6 +51,7 @@ public record RemoveAction(
         lab.faultDaemon().requireFullSpeed("`labctl remove` would time out");
         RecoverAction.requireFinished(lab);
         nodes.forEach(this::requireStoppable);
+        new NodeReset(lab, progress).warnOfDeletedCopies(nodes);
         var status = new ClusterProbe(lab).probe();
         for (var node : inSafeOrder(nodes, status)) {
             if (!status.isHealthy()) {
