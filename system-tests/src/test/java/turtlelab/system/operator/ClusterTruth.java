@@ -88,6 +88,7 @@ record ClusterTruth(Map<Integer, Long> pids, Map<Integer, Answer> answers, Set<I
                 .filter(member ->
                         answers.values().stream().anyMatch(it -> it.leader().equals(member.id())))
                 .map(Member::node)
+                .filter(node -> node != 0) // its peer URL is wrong
                 .findFirst();
     }
 
