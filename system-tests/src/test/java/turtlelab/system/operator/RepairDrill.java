@@ -101,7 +101,10 @@ final class RepairDrill {
     }
 
     private static List<String> findSteps(String output) {
-        var fixes = output.lines().filter(it -> it.strip().startsWith("fix: ")).toList();
+        var fixes = output.lines()
+                .filter(it -> it.strip().startsWith("fix: "))
+                .map(it -> it.replaceAll("\\(or `labctl remove [^)]*\\)", "")) // this user wants all nodes back
+                .toList();
         var steps = fixes.stream()
                 .flatMap(it -> STEP.matcher(it).results())
                 .map(it -> it.group(1) == null ? it.group() : it.group(1))
