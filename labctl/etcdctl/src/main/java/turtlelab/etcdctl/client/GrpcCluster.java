@@ -1,6 +1,7 @@
 package turtlelab.etcdctl.client;
 
 import io.grpc.Channel;
+import io.grpc.ClientInterceptors;
 import io.grpc.Deadline;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
@@ -88,12 +89,13 @@ public final class GrpcCluster implements AutoCloseable {
                     waiting.add(endpoint); // slow or paused: try it again later
                     continue;
                 }
+                var streams = new StreamDetector();
                 try {
-                    return invoke(endpoint, call, deadline);
+                    return invoke(endpoint, it -> call.apply(ClientInterceptors.intercept(it, streams)), deadline);
                 } catch (GrpcCallException e) {
                     failure = e;
                     boolean canFailOver = e.isUnavailable() && !deadline.isExpired();
-                    if (!canFailOver || (e.wasSent() && !idempotent)) throw e;
+                    if (!canFailOver || (streams.hasStream() && !idempotent)) throw e;
                 }
             }
         }
