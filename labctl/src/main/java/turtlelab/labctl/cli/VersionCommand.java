@@ -2,8 +2,8 @@ package turtlelab.labctl.cli;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import turtlelab.labctl.cli.support.LabctlVersion;
 import turtlelab.labctl.cli.support.SessionMixin;
+import turtlelab.labctl.lab.LabctlVersion;
 
 /** {@code labctl version}. */
 @Command(

@@ -8,6 +8,7 @@ import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.diagnosis.Cause;
 import turtlelab.labctl.lab.preflight.AddressCheck;
 import turtlelab.labctl.lab.preflight.Diagnostic;
+import turtlelab.labctl.lab.preflight.GuestCheck;
 import turtlelab.labctl.lab.preflight.LeftoverDataCheck;
 import turtlelab.labctl.lab.status.ClusterProbe;
 import turtlelab.labctl.provider.LabProvider;
@@ -64,6 +65,7 @@ record NodeChecks(LiveLab lab) {
                         it.node().map(NodeSpec::name).orElse(""),
                         it.details()));
             }
+            findings.addAll(GuestCheck.of(lab, lab.spec().nodes()).findings());
             return findings;
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();

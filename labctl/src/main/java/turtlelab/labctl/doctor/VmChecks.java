@@ -16,6 +16,7 @@ import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.drivers.vagrant.VagrantDriver;
 import turtlelab.drivers.vagrant.VagrantFolder;
+import turtlelab.drivers.vagrant.VagrantHome;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.preflight.Diagnostic;
 import turtlelab.labctl.render.SizeFormat;
@@ -44,16 +45,11 @@ record VmChecks(LiveLab lab, Map<String, String> environment, Path root, List<Ho
         findings.add(image());
         var address = lab.spec().nodes().getFirst().vm();
         findings.addAll(new VmNetworkChecks(chosenProvider(), address, root)
-                .check(host, machines().findOthers(vagrantHome())));
+                .check(host, VagrantHome.of(environment).findOthers(machines())));
         if (lab.driver().hasExternalNodes()) {
             lab.spec().nodes().forEach(node -> faultTools(node).ifPresent(findings::add));
         }
         return findings;
-    }
-
-    private Path vagrantHome() {
-        var home = environment.getOrDefault("HOME", environment.getOrDefault("USERPROFILE", ""));
-        return Path.of(environment.getOrDefault("VAGRANT_HOME", home + "/.vagrant.d"));
     }
 
     private boolean has(String program) {
@@ -161,7 +157,7 @@ record VmChecks(LiveLab lab, Map<String, String> environment, Path root, List<Ho
             case FALLBACK -> Diagnostic.ok(what + ", since CentOS has none for this host");
             case REGISTRY ->
                 Diagnostic.note(
-                        what + " has no URL, and the public registry was due to close at the end of 2026",
+                        what + " has no URL, and the public registry has closed",
                         "unless `vagrant box list` shows it: box: { url: URL } in lab.yaml");
         };
     }

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import turtlelab.drivers.vagrant.VagrantFolder;
+import turtlelab.drivers.vagrant.VagrantHome.OtherLab;
 import turtlelab.labctl.lab.preflight.Diagnostic;
 
 /**
@@ -20,7 +20,7 @@ record VmNetworkChecks(String provider, String address, Path root) {
     /** The addresses that VirtualBox allows for host-only networks by default. */
     private static final Pattern HOST_ONLY = Pattern.compile("192\\.168\\.(5[6-9]|6[0-3])\\..*");
 
-    List<Diagnostic> check(List<HostAddress> host, List<VagrantFolder> otherLabs) {
+    List<Diagnostic> check(List<HostAddress> host, List<OtherLab> otherLabs) {
         var overlap = checkOtherLabs(otherLabs).orElseGet(() -> checkOverlap(host));
         if (!provider.equals(VagrantBox.VIRTUALBOX)) {
             return List.of(overlap);
@@ -43,13 +43,12 @@ record VmNetworkChecks(String provider, String address, Path root) {
                 || HOST_ONLY.matcher(address).matches();
     }
 
-    private Optional<Diagnostic> checkOtherLabs(List<VagrantFolder> labs) {
+    private Optional<Diagnostic> checkOtherLabs(List<OtherLab> labs) {
         for (var lab : labs) {
-            var other =
-                    new VmNetworkChecks(lab.provider().orElse(""), lab.network().orElse("") + ".", root);
+            var other = new VmNetworkChecks(lab.provider(), lab.network() + ".", root);
             if (isJoinedByHost() && other.isJoinedByHost() && other.prefix().equals(prefix())) {
                 return Optional.of(Diagnostic.problem(
-                        "network %s0/24: already in use by the lab in %s".formatted(prefix(), lab.project()),
+                        "network %s0/24: already in use by the lab in %s".formatted(prefix(), lab.folder()),
                         "choose another with LAB_NET; `vagrant up` names a free one"));
             }
         }

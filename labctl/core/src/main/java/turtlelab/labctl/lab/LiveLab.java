@@ -365,18 +365,13 @@ public final class LiveLab {
         return driver instanceof LocalDriver && EndpointOwner.of(this, node) instanceof EndpointOwner.Foreign;
     }
 
-    /** Streams the last lines of the node's log to the consumer. */
-    public void readLog(NodeSpec node, int count, Consumer<String> line) throws InterruptedException {
-        driver.shell(node).stream(driver.log(node, count, false), line);
-    }
-
-    /** At most this many last lines of the node's log. */
+    /**
+     * At most this many last lines of the node's log.
+     *
+     * @throws LabException if the log cannot be read
+     */
     public List<String> lastLogLines(NodeSpec node, int count) {
-        return driver.shell(node)
-                .run(driver.log(node, count, false))
-                .out()
-                .lines()
-                .toList();
+        return new NodeLog(this, node).readLast(count);
     }
 
     /** The same, without lines from before the node's launch, if that position is known. */

@@ -221,9 +221,11 @@ public record LabFinder(CliSession session, LabLocation location, Optional<Strin
     }
 
     private LiveLab live(LabSpec lab) {
-
         var folder = location.folder();
         var opened = session.drivers().open(lab.driver(), folder.path());
+        if (opened instanceof VagrantDriver machines) {
+            machines.checkOwnership();
+        }
         return new LiveLab(lab, folder, opened, session.context());
     }
 }

@@ -110,10 +110,8 @@ public final class LabProvider {
 
     /** Creates and starts what is missing, and returns once the nodes form one healthy cluster. */
     public void create(RelayMode relay) throws InterruptedException {
-        var listed = new FaultStore(lab.faultDaemon()).effective().faults();
-        boolean isFutile = new FaultDiagnosis(lab, listed).dividesNodes() && timeout.compareTo(DIVIDED_TIMEOUT) > 0;
         try (var _ = operations.begin("up", List.of())) {
-            new UpAction(lab, progress, isFutile ? DIVIDED_TIMEOUT : timeout).run(relay);
+            new UpAction(lab, progress, timeoutForAll()).run(relay);
         } catch (HealthWaiter.NotHealthyException e) {
             throw explain(e);
         }
@@ -122,8 +120,13 @@ public final class LabProvider {
 
     /** Starts these nodes, and waits until they are healthy or known to lack a quorum. */
     public void start(List<NodeSpec> nodes) throws InterruptedException {
+        boolean areAllMachines = lab.driver() instanceof MachineDriver
+                && nodes.containsAll(lab.spec().nodes());
+        if (areAllMachines) { // their faults may be those of yesterday
+            faults.active().forEach(it -> progress.note("still in force: " + it.describe(FaultStore.now())));
+        }
         try (var _ = operations.begin("start", nodes)) {
-            new StartAction(lab, progress, timeout).run(nodes);
+            new StartAction(lab, progress, areAllMachines ? timeoutForAll() : timeout).run(nodes);
         } catch (HealthWaiter.NotHealthyException e) {
             throw explain(e);
         }
@@ -283,6 +286,13 @@ public final class LabProvider {
     /** The unguarded operations on one node, with which exercises and scenarios also do the wrong thing. */
     public NodeOperator node(NodeSpec node) {
         return new NodeOperator(lab, node, progress, timeout);
+    }
+
+    /** How long to wait for all nodes to be healthy, which is futile while a fault divides them. */
+    private Duration timeoutForAll() {
+        var listed = new FaultStore(lab.faultDaemon()).effective().faults();
+        boolean isFutile = new FaultDiagnosis(lab, listed).dividesNodes() && timeout.compareTo(DIVIDED_TIMEOUT) > 0;
+        return isFutile ? DIVIDED_TIMEOUT : timeout;
     }
 
     private void requireOneCluster() throws InterruptedException {

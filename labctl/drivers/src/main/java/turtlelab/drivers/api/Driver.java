@@ -130,4 +130,21 @@ public interface Driver {
     default MachineState machineState(NodeSpec node) {
         return MachineState.UNKNOWN;
     }
+
+    /** Whether the node's machine was restored from a snapshot, and its daemon has not been restarted since. */
+    default boolean isRestored(NodeSpec node) {
+        return false;
+    }
+
+    /** Records that no daemon from before the restore is running on the node's machine. */
+    default void forgetRestore(NodeSpec node) {}
+
+    /**
+     * The clock and the programs of the node's machine; empty if the lab does not manage those.
+     *
+     * @throws MachineLostException if the node's machine is unreachable
+     */
+    default Optional<GuestState> inspectGuest(NodeSpec node) {
+        return Optional.empty();
+    }
 }

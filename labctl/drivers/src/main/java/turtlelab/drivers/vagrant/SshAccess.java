@@ -87,6 +87,11 @@ final class SshAccess {
         var args = new ArrayList<>(List.of(ssh.get(), "-F", file(node).toString()));
         args.addAll(List.of(
                 "-oBatchMode=yes", "-oConnectTimeout=15", "-oServerAliveInterval=5", "-oServerAliveCountMax=3"));
+        // The settings have the key's absolute path, which is wrong after a move of the folder.
+        machines.machine(node)
+                .map(it -> it.resolve("private_key"))
+                .filter(Files::exists)
+                .ifPresent(key -> args.add(SshShell.pathOption("IdentityFile", key)));
         var socket = state.resolve("ssh-" + node.name());
         if (CAN_SHARE_CONNECTIONS
                 && socket.toString().getBytes(UTF_8).length <= MAX_SOCKET_PATH) { // one handshake for many calls

@@ -69,6 +69,11 @@ final class VagrantCli {
         return new VagrantFolder(folder);
     }
 
+    /** Adopts the machines if their folder was moved, and refuses a copy of it. */
+    void checkOwnership() {
+        VagrantHome.of(environment).checkOwnership(machines());
+    }
+
     /** Queries one machine: a query for all fails at the first that is not running. */
     private String querySshConfig(NodeSpec node) {
         if (machines().recordsAccess()) {

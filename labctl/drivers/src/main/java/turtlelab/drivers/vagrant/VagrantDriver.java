@@ -6,10 +6,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import turtlelab.common.base.InParallel;
+import turtlelab.drivers.api.GuestState;
 import turtlelab.drivers.api.MachineLostException;
 import turtlelab.drivers.api.MachineState;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.ShellCommand;
+import turtlelab.drivers.machine.GuestProbe;
 import turtlelab.drivers.machine.MachineDriver;
 import turtlelab.drivers.machine.SshShell;
 import turtlelab.drivers.machine.SystemdUnit;
@@ -69,6 +71,30 @@ public final class VagrantDriver implements MachineDriver {
     @Override
     public boolean hasExternalNodes() {
         return vagrant.hasMachines();
+    }
+
+    /**
+     * Adopts the machines if their folder was moved.
+     *
+     * @throws turtlelab.drivers.exec.LabException if the folder is a copy of the one that owns them
+     */
+    public void checkOwnership() {
+        vagrant.checkOwnership();
+    }
+
+    @Override
+    public boolean isRestored(NodeSpec node) {
+        return vagrant.machines().isRestored(node);
+    }
+
+    @Override
+    public void forgetRestore(NodeSpec node) {
+        vagrant.machines().forgetRestore(node);
+    }
+
+    @Override
+    public Optional<GuestState> inspectGuest(NodeSpec node) {
+        return Optional.of(GuestProbe.read(shell(node), unit.name()));
     }
 
     /** Skips a machine that lacks only its settings: booting again takes minutes. */

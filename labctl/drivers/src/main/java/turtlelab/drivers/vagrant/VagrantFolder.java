@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,6 +21,11 @@ import turtlelab.drivers.exec.FileTree;
 public record VagrantFolder(Path project) {
 
     static final String SSH_CONFIG = "ssh-config";
+
+    /** Our Vagrantfile leaves these files in the folder of a user's own machine, and after a snapshot's restore. */
+    private static final String NOT_A_NODE = "not-a-node";
+
+    private static final String RESTORED = "restored";
 
     /** Whether our Vagrantfile has machines here. Those of any other are not ours to touch. */
     public boolean hasLab() {
@@ -43,24 +47,6 @@ public record VagrantFolder(Path project) {
     /** Whether the Vagrantfile is ours, which records how each running machine is reached. */
     boolean recordsAccess() {
         return Files.exists(variablesFile());
-    }
-
-    /** The labs in the user's other folders, from the index in this {@code VAGRANT_HOME}. */
-    public List<VagrantFolder> findOthers(Path vagrantHome) {
-        var others = new LinkedHashSet<VagrantFolder>();
-        try {
-            for (var machine : Json.read(Files.readString(vagrantHome.resolve("data/machine-index/index")))
-                    .path("machines")) {
-                var other = new VagrantFolder(
-                        Path.of(machine.path("vagrantfile_path").asText()));
-                if (other.hasLab() && !Files.isSameFile(other.project, project)) {
-                    others.add(other);
-                }
-            }
-        } catch (IOException _) { // Vagrant has not created a machine yet
-            return List.of();
-        }
-        return List.copyOf(others);
     }
 
     /** The first three numbers of the existing machines' addresses. */
@@ -98,13 +84,22 @@ public record VagrantFolder(Path project) {
                 .findFirst();
     }
 
-    /** The folders {@code NAME/PROVIDER}; that of a destroyed machine has no {@code id}. */
+    /** The nodes' folders {@code NAME/PROVIDER}; that of a destroyed machine has no {@code id}. */
     List<Path> machines() {
         try (var folders = Files.walk(project.resolve(".vagrant/machines"), 2)) {
-            return folders.filter(it -> Files.isRegularFile(it.resolve("id"))).toList();
+            return folders.filter(it -> Files.isRegularFile(it.resolve("id")) && !Files.exists(it.resolve(NOT_A_NODE)))
+                    .toList();
         } catch (IOException _) { // there is no such folder
             return List.of();
         }
+    }
+
+    boolean isRestored(NodeSpec node) {
+        return machine(node).filter(it -> Files.exists(it.resolve(RESTORED))).isPresent();
+    }
+
+    void forgetRestore(NodeSpec node) {
+        machine(node).ifPresent(it -> FileTree.remove(it.resolve(RESTORED)));
     }
 
     /** The UUID of this node's machine, if libvirt runs it. */

@@ -30,9 +30,9 @@ import turtlelab.labctl.check.CheckRun;
 import turtlelab.labctl.check.CheckTarget;
 import turtlelab.labctl.check.UserCommand;
 import turtlelab.labctl.cli.support.LabOptions;
-import turtlelab.labctl.cli.support.LabctlVersion;
 import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.fault.schedule.FaultScript;
+import turtlelab.labctl.lab.LabctlVersion;
 import turtlelab.labctl.provider.ClientVariables;
 
 /** The recording options of {@code labctl check}, and the code that runs the recording. */

@@ -15,6 +15,7 @@ import turtlelab.drivers.api.NodeSpec;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.cli.support.NodeArguments;
 import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lab.NodeLog;
 import turtlelab.labctl.render.ExitCodes;
 
 /** {@code labctl logs}. */
@@ -51,7 +52,7 @@ public final class LogsCommand implements Callable<Integer> {
             InParallel.forEach(nodes, node -> follow(lab, node, printer(nodes, node)));
         } else {
             for (var node : nodes) {
-                lab.readLog(node, lines, printer(nodes, node));
+                new NodeLog(lab, node).streamLast(lines, printer(nodes, node));
             }
         }
         return ExitCodes.OK;

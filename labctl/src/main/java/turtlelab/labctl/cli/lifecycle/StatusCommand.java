@@ -15,6 +15,7 @@ import turtlelab.labctl.cli.support.NodeArguments;
 import turtlelab.labctl.cli.support.StatusPrinter;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.kube.KubeControlPlane;
+import turtlelab.labctl.lab.preflight.GuestCheck;
 import turtlelab.labctl.lab.status.ClusterProbe;
 import turtlelab.labctl.lab.status.LabStatus;
 import turtlelab.labctl.render.ExitCodes;
@@ -60,11 +61,12 @@ public final class StatusCommand implements Callable<Integer> {
         }
     }
 
-    private void print(LiveLab lab, LabStatus status, List<NodeSpec> nodes) {
+    private void print(LiveLab lab, LabStatus status, List<NodeSpec> nodes) throws InterruptedException {
         var out = options.session().streams().out();
         var terminal = options.session().terminal();
+        var notes = GuestCheck.of(lab, nodes).findings();
         if (json) {
-            out.println(StatusPrinter.json(lab, status, nodes));
+            out.println(StatusPrinter.json(lab, status, nodes, notes));
             return;
         }
         var diagnosis = StatusPrinter.diagnose(lab, status);
@@ -74,6 +76,7 @@ public final class StatusCommand implements Callable<Integer> {
         new RuleSwitch(lab).find().ifPresent(it -> out.println(it.warning() + "\n"));
         StatusPrinter.table(status, diagnosis, nodes, terminal).forEach(out::println);
         out.print(StatusPrinter.versions(lab, status) + StatusPrinter.settings(lab, status));
+        notes.forEach(it -> out.printf("note: %s: %s%n", it.what(), it.fix()));
         new KubeControlPlane(lab).status().forEach(out::println);
         FaultPrinter.lines(lab).forEach(out::println);
         var clockSpeed = lab.faultDaemon().pace();

@@ -2,6 +2,7 @@ package turtlelab.labctl.cli.lifecycle;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
@@ -136,7 +137,7 @@ public final class UpCommand implements Callable<Integer> {
 
         var out = session.streams().out();
         if (json) {
-            out.println(StatusPrinter.json(lab, status, lab.spec().nodes()));
+            out.println(StatusPrinter.json(lab, status, lab.spec().nodes(), List.of()));
         } else {
             out.print(welcome(lab, status));
         }

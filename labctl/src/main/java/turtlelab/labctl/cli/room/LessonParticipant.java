@@ -10,7 +10,7 @@ import turtlelab.classroom.lesson.LessonProgress;
 import turtlelab.classroom.room.message.SeatDetails;
 import turtlelab.classroom.room.message.SeatMessage;
 import turtlelab.classroom.room.participant.RoomParticipant;
-import turtlelab.labctl.cli.support.LabctlVersion;
+import turtlelab.labctl.lab.LabctlVersion;
 import turtlelab.labctl.lab.Seat;
 import turtlelab.labctl.render.ExitCodes;
 import turtlelab.labctl.teach.command.LabWorkspace;

@@ -20,6 +20,7 @@ import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.diagnosis.Cause;
 import turtlelab.labctl.lab.diagnosis.LabDiagnosis;
 import turtlelab.labctl.lab.diagnosis.RepairStep;
+import turtlelab.labctl.lab.preflight.Diagnostic;
 import turtlelab.labctl.lab.status.ClusterSplit;
 import turtlelab.labctl.lab.status.EffectiveSettings;
 import turtlelab.labctl.lab.status.LabStatus;
@@ -160,7 +161,7 @@ public final class StatusPrinter {
     }
 
     /** One object per node; what is not known is left out. */
-    public static String json(LiveLab lab, LabStatus snapshot, List<NodeSpec> shown) {
+    public static String json(LiveLab lab, LabStatus snapshot, List<NodeSpec> shown, List<Diagnostic> notes) {
         var diagnosis = diagnose(lab, snapshot);
         var probe = diagnosis.status().orElse(snapshot);
         var nodes = JsonNodeFactory.instance.arrayNode();
@@ -178,6 +179,10 @@ public final class StatusPrinter {
             var cluster = json.putObject("cluster");
             fillCluster(cluster, probe);
             fillDiagnosis(cluster, diagnosis);
+            notes.forEach(it -> cluster.withArray("notes")
+                    .addObject()
+                    .put("text", it.what())
+                    .put("fix", it.fix()));
             probe.split().ifPresent(it -> json.put("split", it.cause()));
             new RuleSwitch(lab).find().ifPresent(it -> json.put("ruleOff", it.toString()));
             if (clockSpeed != ClockSpeed.FULL) {

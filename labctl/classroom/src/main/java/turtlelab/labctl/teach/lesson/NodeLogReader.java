@@ -3,8 +3,11 @@ package turtlelab.labctl.teach.lesson;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.io.EOFException;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -91,8 +94,10 @@ record NodeLogReader(Path cursors) {
                 if (start == 0 || lines.size() >= MAX_LINES || bytes >= MAX_READ_BYTES) {
                     return lines.subList(Math.max(0, lines.size() - MAX_LINES), lines.size());
                 }
-            } catch (IOException _) { // the node has never run, or is being removed
+            } catch (NoSuchFileException | EOFException _) { // the node has never run, or its log is being emptied
                 return List.of();
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
             }
         }
     }

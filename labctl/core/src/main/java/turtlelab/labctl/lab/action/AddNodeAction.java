@@ -11,6 +11,7 @@ import turtlelab.common.quorum.QuorumVerdict;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lab.NodeLog;
 import turtlelab.labctl.lab.NodeNumbering;
 import turtlelab.labctl.lab.SharedLoopback;
 import turtlelab.labctl.lab.diagnosis.LabDiagnosis;
@@ -180,7 +181,8 @@ public final class AddNodeAction {
             changer.remove(member);
             new StopAction(lab, progress, STOP_TIMEOUT).runOrKill(List.of(node));
             var gone = lab.driver().location(node).log().toString();
-            var kept = lab.folder().saveLog(node.name(), lab.lastLogLines(node, NodeRetirement.KEPT_LINES));
+            var log = new NodeLog(lab, node).findLast(NodeRetirement.KEPT_LINES);
+            var kept = lab.folder().saveLog(node.name(), log.orElse(List.of("the log could not be read")));
             lab.remove(node);
             lab.folder().forget(ROLLBACK);
             progress.note("%s has been removed from the cluster and the lab".formatted(node.name()));

@@ -9,6 +9,7 @@ import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.machine.MachineDriver;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.NodeData;
+import turtlelab.labctl.lab.NodeLog;
 import turtlelab.labctl.render.ProgressReporter;
 
 /** The steps that take a node out of the lab once it is no member. Its data and its log stay in the lab's folder. */
@@ -47,7 +48,7 @@ record NodeRetirement(LiveLab lab, ProgressReporter progress) {
     }
 
     private void keepFiles(NodeSpec node) {
-        var log = lab.lastLogLines(node, KEPT_LINES);
+        var log = new NodeLog(lab, node).findLast(KEPT_LINES).orElse(List.of());
         if (!log.isEmpty()) {
             lab.folder().saveLog(node.name(), log);
         }

@@ -60,6 +60,11 @@ public final class StartAction {
 
         var found = daemons(states);
         checkNonePaused(nodes, found);
+        var machines = new MachineResync(lab, progress, timeout);
+        if (machines.stopIfRestored(nodes)) {
+            nodes.forEach(found::remove);
+        }
+        machines.setClocks(nodes);
         new LabPreflight(lab)
                 .check(nodes.stream().filter(node -> !found.containsKey(node)).toList());
         new RelocationNotice(lab, progress).print(found.keySet());

@@ -6,6 +6,7 @@ public enum Cause {
     PAUSED("paused"),
     UNPROVISIONED("unprovisioned"),
     MACHINE_LOST("machine-lost"),
+    MACHINE_RESTORED("machine-restored"),
     RELAY_DOWN("relay-down"),
     ADDRESS_TAKEN("address-taken"),
     FAULT("fault"),

@@ -51,6 +51,11 @@ final class CauseFinder {
         if (evidence.isRelayDown() && !status.isHealthy()) {
             findings.add(Finding.of(Cause.RELAY_DOWN, "the fault daemon, which relays the nodes' traffic, has died"));
         }
+        if (!evidence.restoredMachines().isEmpty() && !status.isHealthy()) {
+            var names = evidence.restoredMachines().stream().map(NodeSpec::name).toList();
+            var text = "restored from a snapshot: %s. The daemons have not been restarted since";
+            findings.add(Finding.of(Cause.MACHINE_RESTORED, text.formatted(String.join(", ", names))));
+        }
         if (status.lacksQuorum()) {
             status.describeQuorum().ifPresent(it -> findings.add(Finding.of(Cause.NO_QUORUM, it)));
         }

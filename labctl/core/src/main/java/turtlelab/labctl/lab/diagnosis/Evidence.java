@@ -22,6 +22,7 @@ import turtlelab.labctl.lab.status.MemberReport;
  * @param isNewMinority whether the member list is that of a new cluster, which most nodes were never part of
  * @param hasRun whether the lab remembers that its nodes have formed a cluster
  * @param interruptedRestore the arguments of a {@code labctl restart} that has moved data and has not finished
+ * @param restoredMachines the nodes whose machines have returned to a snapshot since labctl last started them
  * @param differences a line for each key in which the members differ, if no majority of them agrees
  * @param next the node that {@code labctl add} would create, if a member waits at its address
  */
@@ -36,6 +37,7 @@ record Evidence(
         boolean isNewMinority,
         boolean hasRun,
         Optional<List<String>> interruptedRestore,
+        List<NodeSpec> restoredMachines,
         List<String> differences,
         Optional<NextNode> next) {
 

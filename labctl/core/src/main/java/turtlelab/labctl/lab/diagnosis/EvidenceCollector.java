@@ -66,6 +66,7 @@ record EvidenceCollector(LiveLab lab, LabConditions conditions) {
                 new ClusterRecord(lab).isNewMinority(status),
                 new ClusterRecord(lab).hasRun(),
                 recovery.isUnfinished() ? Optional.of(recovery.readArguments()) : Optional.empty(),
+                lab.spec().nodes().stream().filter(lab.driver()::isRestored).toList(),
                 KeyComparison.fetch(lab, disputed, hashes),
                 findNextNode(status));
     }

@@ -70,6 +70,9 @@ final class NodeRules {
         if (evidence.isRelayDown()) {
             return problem(Cause.RELAY_DOWN);
         }
+        if (!evidence.restoredMachines().isEmpty()) {
+            return problem(Cause.MACHINE_RESTORED);
+        }
         if (!areEnoughVotersLeft) {
             return problem(Cause.NO_QUORUM, report.reason() + "; too few other voters can take part");
         }

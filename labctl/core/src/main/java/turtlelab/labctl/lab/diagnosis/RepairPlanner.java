@@ -30,6 +30,7 @@ record RepairPlanner(Evidence evidence, List<Finding> findings) {
                 this::finishRestore,
                 this::freeAddresses,
                 this::endInterference,
+                this::restartAfterRestore,
                 this::repairNodes,
                 new RecoveryPlanner(evidence, unusableNodes())::plan,
                 this::repairMembers,
@@ -94,6 +95,21 @@ record RepairPlanner(Evidence evidence, List<Finding> findings) {
                 ? List.of()
                 : List.of(start(Stream.concat(running.stream(), nodesWith(Cause.STOPPED).stream())
                         .toList()));
+    }
+
+    /** A restored member whose log is too short for its leader can catch up once that leader has restarted. */
+    private List<RepairStep> restartAfterRestore() {
+        if (with(Cause.MACHINE_RESTORED).isEmpty()) {
+            return List.of();
+        }
+        var nodes = evidence.nodes().stream()
+                .map(NodeEvidence::node)
+                .filter(it -> evidence.restoredMachines().contains(it)
+                        || !unusableNodes().contains(it))
+                .toList();
+        return List.of(RepairStep.run(Action.START, "start")
+                .on(nodes.size() == evidence.nodes().size() ? List.of() : nodes)
+                .withRemark("to restart the daemons and set the clocks"));
     }
 
     private List<RepairStep> repairNodes() {

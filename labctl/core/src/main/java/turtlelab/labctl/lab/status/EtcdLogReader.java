@@ -6,6 +6,7 @@ import java.util.regex.Pattern;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lab.NodeLog;
 
 /** A reader of the facts that a running etcd tells only in its log. */
 record EtcdLogReader(LiveLab lab, NodeSpec node) {
@@ -29,7 +30,8 @@ record EtcdLogReader(LiveLab lab, NodeSpec node) {
         if (lab.spec().engine() != Engine.ETCD) {
             return Optional.empty();
         }
-        for (var line : lab.lastLogLines(node, NodeLogProbe.LINES).reversed()) {
+        var lines = new NodeLog(lab, node).findLast(NodeLogProbe.LINES).orElse(List.of());
+        for (var line : lines.reversed()) {
             var found = pattern.matcher(line);
             if (found.find()) {
                 return logsItsStart() ? Optional.of(found.group(1)) : Optional.empty();

@@ -1,8 +1,10 @@
 package turtlelab.labctl.lab.status;
 
 import java.util.ArrayList;
+import java.util.List;
 import turtlelab.common.text.LogPhrases;
 import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lab.NodeLog;
 
 /**
  * A probe for a turtled that rejects the current leader, because that leader lacks an entry which it has committed.
@@ -25,8 +27,9 @@ public record LostCommitProbe(LiveLab lab) {
         var found = new ArrayList<NodeReport>();
         for (var report : status.reports()) {
             if (report.isCutOff()
-                    && lab.lastLogLines(report.node(), NodeLogProbe.LINES).stream()
-                            .anyMatch(it -> it.contains(phrase))) {
+                    && new NodeLog(lab, report.node())
+                            .findLast(NodeLogProbe.LINES).orElse(List.of()).stream()
+                                    .anyMatch(it -> it.contains(phrase))) {
                 found.add(report.with(Symptom.DIVERGED, REASON));
             }
         }

@@ -62,6 +62,33 @@ class StartActionTest {
     }
 
     @Test
+    void afterTheRestoreOfOneMachineAllDaemonsRestartOnce() throws InterruptedException {
+        new UpAction(lab, progress, Duration.ofSeconds(5)).run();
+        driver.restored.add("turtle2");
+        driver.acts.clear();
+
+        start(lab.spec().nodeNames());
+        start(lab.spec().nodeNames());
+
+        assertThat(driver.acts)
+                .filteredOn(it -> it.matches("(SIGTERM|launch) .*"))
+                .map(it -> it.substring(0, it.indexOf(' ')))
+                .containsExactly("SIGTERM", "SIGTERM", "SIGTERM", "launch", "launch", "launch");
+    }
+
+    @Test
+    void aClockThatIsBehindIsSetBeforeItsDaemonStarts() throws InterruptedException {
+        provision("turtle1", "turtle2", "turtle3");
+        driver.clockLags.put("turtle1", Duration.ofMillis(90_500));
+        driver.clockLags.put("turtle2", Duration.ofSeconds(-90));
+
+        start(lab.spec().nodeNames());
+
+        assertThat(driver.acts).containsSubsequence("clock turtle1 +90.500 seconds", "launch turtle1");
+        assertThat(driver.acts).filteredOn(it -> it.startsWith("clock")).hasSize(1);
+    }
+
+    @Test
     void upProvisionsAllBeforeItLaunchesAny() throws InterruptedException {
         new UpAction(lab, ProgressReporter.silent(), Duration.ofSeconds(5)).run();
         int lastStamp = driver.acts.lastIndexOf("write /nodes/turtle1/provisioned");

@@ -59,6 +59,31 @@ final class DiagnosisTable {
                         it -> it.node(3).exit("java.lang.OutOfMemoryError")));
     }
 
+    private static List<Row> restores() {
+        return List.of(
+                new Row("a harmless restore", "", "", it -> it.restore(1, 2, 3)),
+                new Row(
+                        "a restore without a leader",
+                        "1:machine-restored 2:machine-restored 3:machine-restored machine-restored no-quorum",
+                        "start",
+                        it -> it.restore(1, 2, 3).nodes.forEach(node -> node.show(Symptom.NO_LEADER))),
+                new Row(
+                        "a restored member that lacks entries",
+                        "3:data-damaged machine-restored",
+                        "start",
+                        it -> it.restore(3).node(3).show(Symptom.SHORT_LOG)),
+                new Row(
+                        "a restore beside a wiped member",
+                        "2:data-missing machine-restored",
+                        "start turtle1 turtle3",
+                        it -> it.restore(3).node(2).wipe()),
+                new Row(
+                        "a restore beside a halted machine",
+                        "2:machine-lost machine-restored",
+                        "up",
+                        it -> it.restore(3).node(2).show(Symptom.MACHINE_LOST)));
+    }
+
     private static List<Row> errors() {
         return List.of(
                 new Row(
@@ -285,6 +310,7 @@ final class DiagnosisTable {
         return Stream.of(
                         combinations(),
                         processes(),
+                        restores(),
                         errors(),
                         interference(),
                         connections(),

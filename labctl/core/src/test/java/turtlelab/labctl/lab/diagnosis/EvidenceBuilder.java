@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import turtlelab.common.client.NodeStatus;
 import turtlelab.common.client.RemoteMember;
 import turtlelab.drivers.api.NodeProcess;
@@ -33,6 +34,7 @@ final class EvidenceBuilder {
     boolean isNewMinority;
     boolean hasRun;
     Optional<List<String>> interruptedRestore = Optional.empty();
+    List<NodeSpec> restoredMachines = List.of();
     List<String> differences = List.of();
     Optional<NodeSpec> divergedReplacement = Optional.empty();
     boolean hashesAgree = true;
@@ -189,6 +191,11 @@ final class EvidenceBuilder {
         return nodes.get(number - 1);
     }
 
+    EvidenceBuilder restore(int... numbers) {
+        restoredMachines = IntStream.of(numbers).mapToObj(it -> node(it).spec).toList();
+        return this;
+    }
+
     EvidenceBuilder expire(String certificate) {
         return spoil(certificate, "expired");
     }
@@ -231,6 +238,7 @@ final class EvidenceBuilder {
                 isNewMinority,
                 hasRun,
                 interruptedRestore,
+                restoredMachines,
                 differences,
                 next);
     }

@@ -1,4 +1,4 @@
-package turtlelab.labctl.cli.support;
+package turtlelab.labctl.lab;
 
 import java.util.Objects;
 
