@@ -36,9 +36,21 @@ variable "memory" { // MiB; default: 2048 for a cloud image, 4096 for the networ
   type    = number
   default = 0
 }
-variable "disk_size" {
+variable "disk_size" { // at least that of the cloud image, which QEMU cannot shrink; the file is sparse
   type    = string
-  default = "10G"
+  default = "20G"
+}
+variable "qemu_binary" { // default: qemu-system-ARCH
+  type    = string
+  default = ""
+}
+variable "headless" { // false shows the machine's screen
+  type    = bool
+  default = true
+}
+variable "boot_wait" { // how long an ISO's boot menu gets to appear before Packer types
+  type    = string
+  default = "30s"
 }
 variable "firmware" { // default: QEMU's BIOS on x86_64, the installed UEFI image on aarch64
   type    = string
@@ -63,6 +75,7 @@ locals {
   macos       = fileexists("/System/Library/CoreServices/SystemVersion.plist")
   accelerator = var.accelerator != "" ? var.accelerator : (local.macos ? "hvf" : "kvm")
   machine     = local.arm ? "virt" : "q35"
+  qemu_binary = var.qemu_binary != "" ? var.qemu_binary : "qemu-system-${var.arch}"
 
   // Without Debian's or Fedora's package, QEMU finds the bare name in its own data folder.
   aavmf    = "/usr/share/AAVMF/AAVMF_CODE.fd"
@@ -91,12 +104,12 @@ source "qemu" "cloud" {
   iso_checksum     = var.source_checksum
   disk_image       = true
   http_directory   = "packer/http"
-  qemu_binary      = "qemu-system-${var.arch}"
+  qemu_binary      = local.qemu_binary
   accelerator      = local.accelerator
   machine_type     = local.machine
   qemuargs         = concat(local.qemu, [["-smbios", local.seed]])
   format           = "qcow2"
-  headless         = true
+  headless         = var.headless
   memory           = local.cloud_memory
   disk_size        = var.disk_size
   net_device       = "virtio-net"
@@ -116,12 +129,12 @@ source "qemu" "iso" {
   iso_checksum     = var.iso_checksum
   boot_command     = [var.iso_boot_command]
   http_directory   = "packer/http"
-  qemu_binary      = "qemu-system-${var.arch}"
+  qemu_binary      = local.qemu_binary
   accelerator      = local.accelerator
   machine_type     = local.machine
   qemuargs         = local.qemu
   format           = "qcow2"
-  headless         = true
+  headless         = var.headless
   memory           = local.iso_memory
   disk_size        = var.disk_size
   net_device       = "virtio-net"
@@ -129,7 +142,7 @@ source "qemu" "iso" {
   ssh_username     = "vagrant"
   ssh_password     = "vagrant"
   ssh_timeout      = "60m"
-  boot_wait        = "20s"
+  boot_wait        = var.boot_wait
   output_directory = "${local.work}-iso"
   vm_name          = "turtle.qcow2"
   shutdown_command = "sudo systemctl poweroff"
@@ -142,7 +155,7 @@ source "virtualbox-iso" "iso" {
   http_directory       = "packer/http"
   guest_os_type        = "RedHat_64"
   guest_additions_mode = "disable"
-  headless             = true
+  headless             = var.headless
   memory               = local.iso_memory
   cpus                 = 2
   disk_size            = 10240
@@ -151,7 +164,7 @@ source "virtualbox-iso" "iso" {
   ssh_username         = "vagrant"
   ssh_password         = "vagrant"
   ssh_timeout          = "60m"
-  boot_wait            = "20s"
+  boot_wait            = var.boot_wait
   output_directory     = "${local.work}-virtualbox"
   vm_name              = "turtle"
   shutdown_command     = "sudo systemctl poweroff"
@@ -166,7 +179,7 @@ source "virtualbox-iso" "arm64" {
   http_directory       = "packer/http"
   guest_os_type        = "Oracle9_arm64"
   guest_additions_mode = "disable"
-  headless             = true
+  headless             = var.headless
   memory               = local.iso_memory
   cpus                 = 2
   disk_size            = 10240
@@ -179,7 +192,7 @@ source "virtualbox-iso" "arm64" {
   ssh_username         = "vagrant"
   ssh_password         = "vagrant"
   ssh_timeout          = "60m"
-  boot_wait            = "20s"
+  boot_wait            = var.boot_wait
   output_directory     = "${local.work}-virtualbox-arm64"
   vm_name              = "turtle"
   shutdown_command     = "sudo systemctl poweroff"
