@@ -87,8 +87,10 @@ use_system_java() { # PROGRAM TRAINING_CLASS
     }
 }
 
+# The checksum is recorded last, so that provisioning repeats an installation that was interrupted.
+bundle_checksum=/var/lib/turtlelab-bundle
 by_bundle() {
-    rm -rf /usr/lib/turtled /usr/lib/labctl
+    rm -rf /usr/lib/turtled /usr/lib/labctl "$bundle_checksum"
     for program in turtled labctl; do echo bundle >"/usr/lib/$program.installed"; done
     tar -C /usr/lib --no-same-owner --warning=no-unknown-keyword -xzf "$folder/turtlelab.tar.gz" ||
         fail "cannot unpack $folder/turtlelab.tar.gz: is there room? (df -h /usr)"
@@ -103,6 +105,7 @@ by_bundle() {
     install -m 0755 "$share/turtled-command.sh" /usr/bin/turtled
     ln -sf ../lib/labctl/bin/labctl /usr/bin
     register
+    sha256sum <"$folder/turtlelab.tar.gz" | cut -d ' ' -f 1 >"$bundle_checksum"
 }
 
 # What the scripts of a package would do. tar does not set SELinux labels.
@@ -178,7 +181,7 @@ remove_turtled() {
 
 uninstall() {
     close_ports
-    rm -f /etc/motd.d/turtlelab
+    rm -f /etc/motd.d/turtlelab "$bundle_checksum"
     if [ -d /usr/lib/turtlelab-test ]; then remove turtlelab-test; fi
     remove labctl
     remove turtled

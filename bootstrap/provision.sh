@@ -65,83 +65,6 @@ replace() {
     if command -v restorecon >/dev/null; then restorecon "$1"; fi
 }
 
-# "turtle1=http://IP:2380,turtle2=..." as "IP turtle1" lines
-host_lines() {
-    echo "$cluster" | tr ',' '\n' | sed 's|^\([^=]*\)=http://\([^:]*\):.*|\2 \1|'
-}
-
-# Our lines come first: some tools write "127.0.1.1 NAME", and a node would hear only itself there.
-name_the_nodes() {
-    {
-        host_lines | sed 's/$/ # turtlelab/'
-        if [ -e /etc/hosts ]; then sed '/# turtlelab$/d' /etc/hosts; fi
-    } | replace /etc/hosts
-}
-
-# Vagrant's SSH comes through such a link, which has no default route on an isolated network.
-has_connections() { # LINK
-    for own_address in $(ip -o -4 addr show dev "$1" | sed 's|.* inet \([0-9.]*\).*|\1|'); do
-        if ss -Htn state established src "$own_address" | grep -q .; then return 0; fi
-    done
-    return 1
-}
-
-# The first Ethernet link that is not in use: it has no default route, no TCP connection, and no IPv4
-# address except a lease, which VirtualBox's DHCP server hands out on host-only networks.
-idle_link() {
-    ip -o link | sed -n '/ master /d; s|^[0-9]*: \([^:@]*\).* link/ether .*|\1|p' |
-        while read -r link; do
-            [ ! -e "/sys/class/net/$link/bridge" ] || continue
-            [ -z "$(ip -4 route show default dev "$link")" ] || continue
-            if has_connections "$link"; then continue; fi
-            ip -o -4 addr show dev "$link" | grep -qv ' dynamic ' || { echo "$link"; break; }
-        done
-}
-
-take_the_address() {
-    if ip -o -4 addr | grep -q " inet $address/"; then return 0; fi
-    link=$(idle_link)
-    [ -n "$link" ] || fail "nobody here has $address, and no idle network link is left to take it"
-    if command -v nmcli >/dev/null; then
-        network_manager_profile
-    else
-        plain_interfaces
-    fi
-    ip -o -4 addr | grep -q " inet $address/" || fail "$link did not take the address $address"
-}
-
-network_manager_profile() {
-    profile=/etc/NetworkManager/system-connections/turtlelab.nmconnection
-    install -m 0600 /dev/null "$profile"
-    cat >"$profile" <<PROFILE
-[connection]
-id=turtlelab
-type=ethernet
-interface-name=$link
-autoconnect-priority=100
-[ipv4]
-method=manual
-address1=$address/24
-never-default=true
-[ipv6]
-method=disabled
-PROFILE
-    if command -v restorecon >/dev/null; then restorecon "$profile"; fi
-    nmcli connection load "$profile" && nmcli connection up turtlelab
-}
-
-plain_interfaces() {
-    mkdir -p /etc/network/interfaces.d
-    cat >"/etc/network/interfaces.d/turtlelab" <<PROFILE
-auto $link
-iface $link inet static
-    address $address/24
-PROFILE
-    grep -q '^source.*interfaces\.d' /etc/network/interfaces 2>/dev/null ||
-        echo 'source /etc/network/interfaces.d/*' >>/etc/network/interfaces
-    if command -v ifup >/dev/null; then ifup "$link"; fi
-}
-
 # install.sh has opened the standard ports; the lab may have others.
 open_ports() {
     systemctl is-active --quiet firewalld || return 0
@@ -175,8 +98,8 @@ TEXT
 }
 
 describe_the_machine
-name_the_nodes
-take_the_address
+# shellcheck disable=SC2046 # one word for each node
+sh "$(dirname "$0")/network.sh" "$address" $(echo "$cluster" | tr ',' '\n' | sed 's|=http://\([^:]*\):.*|=\1|')
 open_ports
 if [ ! -e "$stamp" ]; then
     if [ "$engine" = etcd ]; then sh "$(dirname "$0")/etcd.sh" prepare; else runs; fi

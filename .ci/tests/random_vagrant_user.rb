@@ -1,12 +1,16 @@
+require "fileutils"
 require "json"
 require "minitest/autorun"
 require "open3"
 
-# A user who mixes Vagrant's commands with faults, puts, a new member and edits of lab.yaml. Afterwards `vagrant up`,
-# `labctl start` and labctl's advice must give a healthy lab. `.ci/virtualbox random` runs it in a clone.
+# A user who mixes Vagrant's commands with faults, puts, a new member and edits of lab.yaml, copies and moves the
+# folder, and defines a machine for a client. Afterwards `vagrant up`, `labctl start` and labctl's advice must give a
+# healthy lab. `.ci/virtualbox random` runs it in a clone.
 class RandomVagrantUserTest < Minitest::Test
   MOVES = %i[halt suspend resume reload up destroy destroy snapshot power_off delete
              fault heal put start add edit].freeze
+  # Each seed makes each of these once. They have a generator of their own, so that a seed keeps its other moves.
+  FOLDER_MOVES = %i[copy_folder move_folder define_client].freeze
   FAULTS = ["isolate %s", "kill %s", "pause %s", "clock-offset %s +1h", "disk-slow %s 20ms"].freeze
   MOVES_PER_SEED = 6
   MAX_REPAIR_STAGES = 6
@@ -17,7 +21,9 @@ class RandomVagrantUserTest < Minitest::Test
   end
 
   def setup
+    @home = Dir.pwd
     @lab_file = File.read("lab.yaml")
+    @vagrantfile = File.read("Vagrantfile")
     @keys = 0
     @holders = {} # for each acknowledged key, the machines that were seen to have it and have kept their disks
     @written = { nodes: 3, quota: nil }
@@ -25,7 +31,10 @@ class RandomVagrantUserTest < Minitest::Test
 
   def teardown
     attempt("labctl down")
+    attempt("vagrant destroy --force") if @has_client
     File.write("lab.yaml", @lab_file)
+    File.write("Vagrantfile", @vagrantfile)
+    File.rename(Dir.pwd, @home)
   end
 
   private
@@ -37,11 +46,17 @@ class RandomVagrantUserTest < Minitest::Test
     demand("labctl start")
     put
     fault
-    MOVES_PER_SEED.times { send(pick(MOVES)) }
+    order = Random.new(-seed - 1)
+    before = FOLDER_MOVES.shuffle(random: order).group_by { order.rand(MOVES_PER_SEED) }
+    MOVES_PER_SEED.times do |number|
+      before.fetch(number, []).each { |move| send(move) }
+      send(pick(MOVES))
+    end
     boot_all
     attempt("labctl start --timeout 20s")
     check(follow_advice)
-    demand("vagrant destroy --force")
+    demand("vagrant ssh client --command", "bash -c 'exec 3<>/dev/tcp/turtle1/2379'")
+    demand("labctl down")
     check_ended
     puts "== seed #{seed} passed"
   end
@@ -98,6 +113,38 @@ class RandomVagrantUserTest < Minitest::Test
     key = put
     demand("vagrant snapshot pop #{names.join(" ")}")
     @holders[key] -= names if @holders.key?(key)
+  end
+
+  # The programs are left out, since they are large.
+  def copy_folder
+    copy = "#{@home} copy"
+    return if machines.empty?
+
+    FileUtils.mkdir(copy)
+    system("cp", "-a", *Dir.glob("{Vagrantfile,bootstrap,lab.yaml,.vagrant,.lab}"), copy, exception: true)
+    before = machines
+    path = "#{Dir.pwd}/labctl/bin:#{ENV.fetch("PATH")}"
+    ["labctl ctl put copied yes", "labctl down", "vagrant destroy --force"].each do |command|
+      output, result = Open3.capture2e({ "PATH" => path }, *command.split, chdir: copy)
+      refute_predicate(result, :success?, "#{command} in a copy: #{output}")
+      assert_match(/is a copy of .*delete the folders/, output)
+    end
+    assert_equal(before, machines)
+  ensure
+    FileUtils.rm_rf(copy)
+  end
+
+  def move_folder
+    puts "$ mv the folder"
+    File.rename(Dir.pwd, "#{@home} moved")
+    refute_match(/key.* refused/, attempt("labctl status").first)
+  end
+
+  def define_client
+    puts "$ define a client in the Vagrantfile"
+    File.write("Vagrantfile", @vagrantfile.sub(/# (config.vm.define."client")/, '\1'))
+    @has_client = true
+    demand("vagrant up client")
   end
 
   def fault
@@ -173,7 +220,7 @@ class RandomVagrantUserTest < Minitest::Test
   def machines
     existing = `VBoxManage list vms`
     Dir.glob(".vagrant/machines/*/virtualbox/id").select { |file| existing.include?(File.read(file)) }
-       .map { |file| file.split("/")[2] }
+       .map { |file| file.split("/")[2] } - ["client"]
   end
 
   def machines_in(state)
@@ -194,17 +241,17 @@ class RandomVagrantUserTest < Minitest::Test
     choices[(@random.rand * choices.size).floor]
   end
 
-  def demand(command)
-    output, result = attempt(command)
+  def demand(command, *last_words)
+    output, result = attempt(command, *last_words)
     assert_predicate(result, :success?, command)
     output
   end
 
   # The command may fail, but must neither hang nor crash.
-  def attempt(command, quiet: command.start_with?("vagrant"))
+  def attempt(command, *last_words, quiet: command.start_with?("vagrant"))
     puts "$ #{command}"
     $stdout.flush
-    output, errors, result = Open3.capture3("timeout", "900", *command.split)
+    output, errors, result = Open3.capture3("timeout", "900", *command.split, *last_words)
     print((quiet ? errors : errors + output).gsub(/^(?=.)/, "    "))
     refute_equal(TIMED_OUT, result.exitstatus, command)
     refute_match(/^\s+(at turtlelab|from .*\.rb:)/, errors)

@@ -1,3 +1,4 @@
+require "fog/core"
 require "minitest/autorun"
 require "tmpdir"
 require "vagrant"
@@ -185,6 +186,44 @@ class VagrantfileTest < Minitest::Test
       error = assert_raises(TurtleLab::LabError) { overlaps(provider, {}) }
       assert_match(%r{/other already has .*LAB_NET=192.168.57}, error.message)
     end
+  end
+
+  def claim_for_a_moved_lab
+    create_other_lab("libvirt")
+    machine = Struct.new(:id, :index_uuid, :provider_name).new("1", "a", :libvirt)
+    TurtleLab::LabIndex.new("#{@root}/other").claim(machine, TurtleLab::LabConfig.new("#{@root}/other"))
+    File.rename("#{@root}/other", "#{@root}/moved")
+  end
+
+  def test_a_moved_lab_keeps_its_network_and_ports_before_and_after_its_next_command
+    claim_for_a_moved_lab
+    assert_equal(20, lab.port_offset)
+    assert_match(/other .since moved/, assert_raises(TurtleLab::LabError) { overlaps(:libvirt, {}) }.message)
+    TurtleLab::LabConfig.load("#{@root}/moved")
+    assert_match(/moved already has/, assert_raises(TurtleLab::LabError) { overlaps(:libvirt, {}) }.message)
+  end
+
+  def test_a_copy_is_refused_also_if_an_earlier_release_created_the_lab
+    create_other_lab("libvirt")
+    write("other/.vagrant/machines/turtle1/libvirt/vagrant_cwd", "#{@root}/other")
+    FileUtils.cp_r("#{@root}/other", "#{@root}/copy")
+    _, errors = capture_io { assert_raises(SystemExit) { TurtleLab::LabConfig.load("#{@root}/copy") } }
+    assert_match(%r{copy of .*/other, .*delete the folders}, errors)
+    assert_predicate(TurtleLab::LabConfig.load("#{@root}/other"), :machines?)
+  end
+
+  def test_a_machine_of_the_user_is_no_node_and_new_nodes_join_its_network
+    write(".vagrant/machines/client/virtualbox/id", "1")
+    write(".vagrant/machines/client/virtualbox/not-a-node", '{"network": "its", "LAB_NET": "10.7.0"}')
+    refute_predicate(lab, :machines?)
+    assert_equal(%w[its 10.7.0], [lab.internal_network, lab.prefix])
+  end
+
+  def test_a_guest_without_an_address_gets_advice
+    timeout = ->(_) { raise Fog::Errors::TimeoutError, "The specified wait_for timeout (2 seconds) was exceeded" }
+    machine = Struct.new(:data_dir).new(Pathname(@root))
+    error = assert_raises(TurtleLab::LabError) { TurtleLab::UpFailureReporter.new(timeout, {}).call(machine: machine) }
+    assert_match(/DHCP.*--no-destroy-on-error.*console/, error.message)
   end
 
   def test_a_lab_ends_only_after_it_had_machines_and_leaves_what_is_not_its_own

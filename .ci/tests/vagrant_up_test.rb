@@ -42,11 +42,10 @@ class VagrantUpTest < Minitest::Test
     assert_includes(output, "VirtualBox 7.0.20 may not boot")
   end
 
-  def test_a_centos_box_that_an_earlier_release_downloaded_is_used_offline
-    write_box("old.box", "earlier")
-    vagrant("box", "add", "--name", "centos/stream10", path("old.box"))
-    assert_boots("earlier", up)
-    assert_empty(File.read(path("log")))
+  def test_a_box_at_the_top_of_the_vagrantfile_is_refused_with_the_right_setting
+    text = File.read(path("lab/Vagrantfile"))
+    write("lab/Vagrantfile", text.sub(/^end\n\z/, %(  config.vm.box = "my/box"\nend\n)))
+    assert_refused(%r{`box: my/box` in lab.yaml}, up)
   end
 
   def test_arm_hosts_get_almalinux_and_are_told_so_in_one_line

@@ -9,7 +9,7 @@ module TurtleLab
   # raises, because `vagrant halt` and `destroy` must work without a box; `up` reports `problem`.
   class BoxSelector
     DEFAULT = "centos/stream10".freeze
-    # Older lab.yaml files and lab records name this default from the public registry.
+    # The lab.yaml files and lab records of the first releases name this default.
     FORMER_DEFAULT = "bento/centos-stream-10".freeze
     IMAGE = "turtlelab/turtle".freeze
     CATALOG = "packer/output/metadata.json".freeze
@@ -51,8 +51,7 @@ module TurtleLab
       box = @lab["box"] || DEFAULT
       return downloaded(box) if box.is_a?(Hash)
 
-      replaced = box == FORMER_DEFAULT && !(arm? && added?(box, "*", provider))
-      named(replaced ? DEFAULT : box.to_s, provider)
+      named(box == FORMER_DEFAULT ? DEFAULT : box.to_s, provider)
     end
 
     def named(name, provider)
@@ -65,18 +64,13 @@ module TurtleLab
     end
 
     def centos(stream, provider)
-      name = "centos/stream#{stream}"
-      release = "centos-stream-#{stream}"
-      # Version 0 is a file that an earlier release or the user added. The registry's is broken.
-      return Box.new(name: name, version: "0", release: release) if added?(name, "0", provider)
-
       kind = CENTOS_KINDS[provider]
       return almalinux_for_centos(stream, provider) if arm? || !kind
 
       # One URL only: Vagrant gives up if any URL of a list is missing.
       url = "https://cloud.centos.org/centos/#{stream}-stream/x86_64/images/" \
             "CentOS-Stream-Vagrant-#{kind}-#{stream}-latest.x86_64.vagrant-#{provider}.box"
-      Box.new(name: "turtlelab/centos-stream#{stream}", release: release, url: url)
+      Box.new(name: "turtlelab/centos-stream#{stream}", release: "centos-stream-#{stream}", url: url)
     end
 
     def almalinux_for_centos(stream, provider)
@@ -89,12 +83,6 @@ module TurtleLab
     def almalinux(release)
       Box.new(name: "almalinux/#{release}", release: "almalinux-#{release}",
               url: "https://vagrant.almalinux.org/almalinux/#{release}")
-    end
-
-    # Since 2.4, Vagrant has a folder for the architecture above that of the provider.
-    def added?(name, version, provider)
-      folder = "boxes/#{name.sub("/", "-VAGRANTSLASH-")}/#{version}/{,*/}#{provider}"
-      Dir.glob(folder, base: Vagrant.user_data_path.to_s).any?
     end
 
     # Vagrant caches boxes by name, so another URL or checksum must give another name.

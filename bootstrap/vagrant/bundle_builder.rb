@@ -31,6 +31,20 @@ module TurtleLab
       !system("sh", path("labctl/bin/find-java"), "javac", out: File::NULL, err: File::NULL)
     end
 
+    def build(guest, ui)
+      built_in_guest? ? build_in_guest(guest, ui) : build_on_host(ui)
+    end
+
+    # The commit of a checkout that has neither changes nor a bundle. An image of that commit needs no build.
+    def unbuilt_commit
+      return if !checkout? || File.exist?(file)
+
+      describe = %w[git --git-dir=.git describe --always --dirty --abbrev=8 --exclude=*]
+      IO.popen(describe, chdir: @root, err: File::NULL, &:read)[/\A\h+$/]
+    rescue Errno::ENOENT
+      nil # the host has no Git
+    end
+
     def build_on_host(ui)
       return check_present unless checkout?
 
@@ -41,6 +55,16 @@ module TurtleLab
       end
       raise LabError, "The build failed; the cause is printed above." unless result.exit_code.zero?
     end
+
+    def host_has_labctl?
+      !HostShell.windows? || [WINDOWS_JAR, "labctl/lib/windows.jar"].any? { |jar| File.exist?(path(jar)) }
+    end
+
+    def report_advice
+      host_has_labctl? ? " For a bug report: `labctl doctor --report`." : ""
+    end
+
+    private
 
     def build_in_guest(guest, ui)
       LOCK.synchronize do
@@ -61,16 +85,6 @@ module TurtleLab
         download(guest, BUILT)
       end
     end
-
-    def host_has_labctl?
-      !HostShell.windows? || [WINDOWS_JAR, "labctl/lib/windows.jar"].any? { |jar| File.exist?(path(jar)) }
-    end
-
-    def report_advice
-      host_has_labctl? ? " For a bug report: `labctl doctor --report`." : ""
-    end
-
-    private
 
     def build_for_windows(guest)
       guest.run("build labctl for this host", <<~SCRIPT)

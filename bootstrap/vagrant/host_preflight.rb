@@ -14,7 +14,8 @@ module TurtleLab
       @box = @boxes.for(machine.provider_name)
     end
 
-    def run
+    # `shared_box` is `config.vm.box` at the top of the Vagrantfile.
+    def run(shared_box)
       check_not_ended
       check_no_other_lab
       check_line_ends
@@ -22,6 +23,7 @@ module TurtleLab
       check_engine
       return if @machine.id
 
+      check_shared_box(shared_box)
       check_host
       check_box
       print_once(:info, "Using the lab in .lab/lab.json; lab.yaml describes only a new lab.") if @lab.recorded?
@@ -65,6 +67,14 @@ module TurtleLab
 
     def check_engine
       print_once(:info, "`labctl start` will install etcd in the machines.") if @lab.engine == "etcd" && !@lab.recorded?
+    end
+
+    # labctl reads the nodes' box from lab.yaml too, so there can be no second place for it.
+    def check_shared_box(name)
+      return unless name.is_a?(String)
+
+      raise LabError, "The nodes do not take their box from config.vm.box. Remove that line, and write " \
+                      "`box: #{name}` in lab.yaml. For a machine of your own, set the box in its block."
     end
 
     def check_host

@@ -22,6 +22,7 @@ module TurtleLab
 
     # Ends a lab whose machines were deleted without Vagrant, so that the next one begins afresh.
     def self.load(root)
+      LabIndex.new(root.to_s).check_ownership
       MachineRecord.forget_deleted(root.to_s)
       lab = new(root.to_s)
       return lab unless lab.ended?
@@ -35,6 +36,11 @@ module TurtleLab
 
     def self.remembered?(root)
       MachineRecord.id_files(root).any? && File.exist?(File.join(root, VARIABLES_FILE))
+    end
+
+    # VirtualBox allows host-only networks in this range alone.
+    def self.host_only?(prefix)
+      prefix.match?(/\A192\.168\.(5[6-9]|6[0-3])\z/)
     end
 
     def initialize(root)
@@ -122,13 +128,16 @@ module TurtleLab
       @variables.fetch("network", network_name)
     end
 
+    def network_variables
+      @variables.slice("network", "LAB_NET")
+    end
+
     def port_offset
       @variables["port_offset"].to_i
     end
 
-    # VirtualBox allows host-only networks in this range alone.
     def host_only?
-      prefix.match?(/\A192\.168\.(5[6-9]|6[0-3])\z/)
+      self.class.host_only?(prefix)
     end
 
     def port(kind)
@@ -174,7 +183,8 @@ module TurtleLab
       given.update(ENV.to_h.slice(*FIXED_VARIABLES)) unless recorded?
       return given if machines?
 
-      given.merge("network" => NEW_NETWORK, "port_offset" => LabIndex.new(root).free_port_offset.to_s)
+      { "network" => NEW_NETWORK, "port_offset" => LabIndex.new(root).free_port_offset.to_s }
+        .merge(MachineRecord.network_of_other_machines(root), given)
     end
 
     def listed_nodes

@@ -4,8 +4,20 @@ require "json"
 module TurtleLab
   # The files that we keep in Vagrant's folder of a machine. Vagrant removes them with the machine.
   class MachineRecord
+    # It marks a machine that the user has defined, and has the settings of the network that the machine is on.
+    NOT_A_NODE = "not-a-node".freeze
+
+    # Those of the nodes' machines.
     def self.id_files(root)
-      Dir.glob(".vagrant/machines/*/*/id", base: root).map { |name| File.join(root, name) }
+      files = Dir.glob(".vagrant/machines/*/*/id", base: root).map { |name| File.join(root, name) }
+      files.reject { |file| File.exist?(File.join(File.dirname(file), NOT_A_NODE)) }
+    end
+
+    # New nodes must join the network on which the user's own machines already are.
+    def self.network_of_other_machines(root)
+      name = Dir.glob(".vagrant/machines/*/*/#{NOT_A_NODE}", base: root)
+                .find { |it| File.exist?(File.join(root, File.dirname(it), "id")) }
+      name ? JSON.parse(File.read(File.join(root, name))) : {}
     end
 
     # Vagrant notices a deleted machine only after the Vagrantfile has defined the lab. VirtualBox can be asked
@@ -17,7 +29,10 @@ module TurtleLab
       return unless creators.uniq == [Process.uid.to_s]
 
       virtualbox = VagrantPlugins::ProviderVirtualBox::Driver::Meta.new
-      FileUtils.rm_f(files) if files.none? { |file| virtualbox.vm_exists?(File.read(file).strip) }
+      return if files.any? { |file| virtualbox.vm_exists?(File.read(file).strip) }
+
+      files.each { |file| LabIndex.release(File.read(file).strip) }
+      FileUtils.rm_f(files)
     rescue Vagrant::Errors::VagrantError, Errno::ENOENT
       nil # without proof, the machines count as existing
     end
@@ -50,6 +65,15 @@ module TurtleLab
       FileUtils.rm_f(file)
       yield
       file.write("")
+    end
+
+    def mark_not_a_node(lab)
+      replace(NOT_A_NODE, JSON.generate(lab.network_variables))
+    end
+
+    # `labctl start` restarts the daemons when it finds this file.
+    def mark_restored
+      replace("restored", "")
     end
 
     # labctl would have to run `vagrant ssh-config` and `vagrant port`, which take seconds.

@@ -11,10 +11,14 @@ module TurtleLab
 
     def call(env)
       machine = env[:machine]
-      # Given an ID, Vagrant acts on the machine of any project.
-      return @app.call(env) if machine.config.vm.provisioners.none? { |it| it.type == :turtle_node }
+      root = machine.env.root_path
+      if machine.config.vm.provisioners.any? { |it| it.type == :turtle_node }
+        return track(machine, env[:machine_action]) { @app.call(env) }
+      end
 
-      track(machine, env[:machine_action]) { @app.call(env) }
+      # Given an ID, Vagrant acts on the machine of any project.
+      MachineRecord.new(machine).mark_not_a_node(LabConfig.new(root.to_s)) if root.join("bootstrap/vagrant").exist?
+      @app.call(env)
     end
 
     private
@@ -22,12 +26,16 @@ module TurtleLab
     def track(machine, action)
       lab = LabConfig.new(machine.env.root_path.to_s)
       record = MachineRecord.new(machine)
+      id = machine.id
       record.forget_access if STOPPING.include?(action)
+      record.mark_restored if action == :snapshot_restore && id
       yield
       record.running? ? record.write_access(lab) : record.forget_access
       end_if_last(machine, lab) if action == :destroy
     ensure
       lab.remember_variables if action != :destroy && lab&.machines?
+      LabIndex.release(id) if id && id != machine.id
+      LabIndex.new(lab.root).claim(machine, lab) if lab && machine.id
     end
 
     # Vagrant forgets a machine that was deleted without it only when it loads that machine.

@@ -57,13 +57,16 @@ module TurtleLab
       other = joined_labs.find { |lab| lab.prefix == @lab.prefix }
       return unless other && joined_by_host?
 
-      raise LabError, "The lab in #{other.root} already has the network #{@lab.prefix}.0/24, and " \
+      place = "#{other.root}#{" (since moved or deleted)" unless File.directory?(other.root)}"
+      raise LabError, "The lab in #{place} already has the network #{@lab.prefix}.0/24, and " \
                       "#{@provider} cannot keep two labs apart on it. #{fix}"
     end
 
     # Also the halted ones, whose networks the host does not show.
     def joined_labs
-      @joined_labs ||= LabIndex.new(@lab.root).others.select { |lab| lab.provider != "virtualbox" || lab.host_only? }
+      @joined_labs ||= LabIndex.new(@lab.root).others.select do |lab|
+        lab.provider != "virtualbox" || LabConfig.host_only?(lab.prefix)
+      end
     end
 
     def joined_by_host?

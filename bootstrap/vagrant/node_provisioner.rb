@@ -3,20 +3,22 @@ require "digest"
 module TurtleLab
   # Makes a machine a node of the lab with the scripts in bootstrap/. It starts no daemon.
   class NodeProvisioner < Vagrant.plugin("2", :provisioner)
-    # The checksum of the bundle that we installed. Programs that came with the box have none.
+    # install.sh records the checksum of the bundle that it has installed, also in a Packer image.
     INSTALLED = "/var/lib/turtlelab-bundle".freeze
+    HAS_PACKAGES = "[ -x /usr/bin/turtled ] && ! grep -qsx bundle /usr/lib/turtled.installed".freeze
     FOLDER = GuestShell::FOLDER
 
     def provision
       @lab = LabConfig.new(machine.env.root_path.to_s)
       @guest = GuestShell.new(machine)
+      @bundle = BundleBuilder.new(@lab.root)
       record = MachineRecord.new(machine)
       record.write_access(@lab)
       record.provisioning do
         upload_scripts
         install_fault_tools
-        install_programs if @guest.succeeds?("[ ! -x /usr/bin/turtled ] || [ -e #{INSTALLED} ]")
-        provide_labctl if HostShell.windows?
+        @bundle.build(@guest, machine.ui) unless @bundle.host_has_labctl?
+        install_programs
         configure_node
       end
     end
@@ -25,7 +27,7 @@ module TurtleLab
 
     def upload_scripts
       @guest.run("remove #{FOLDER}", "rm -rf #{FOLDER}")
-      %w[dependencies.sh etcd.sh install.sh provision.sh].each do |script|
+      %w[dependencies.sh etcd.sh install.sh network.sh provision.sh].each do |script|
         @guest.upload(File.join(@lab.root, "bootstrap", script))
       end
     end
@@ -39,22 +41,17 @@ module TurtleLab
     end
 
     def install_programs
-      bundle = BundleBuilder.new(@lab.root)
-      if bundle.built_in_guest?
-        bundle.build_in_guest(@guest, machine.ui)
-      else
-        bundle.build_on_host(machine.ui)
-      end
-      checksum = Digest::SHA256.file(bundle.file).hexdigest
-      return if @guest.succeeds?("grep -qs #{checksum} #{INSTALLED}")
+      return machine.ui.detail("The programs of this machine's packages stay.") if @guest.succeeds?(HAS_PACKAGES)
 
-      machine.ui.detail("Installing the programs (#{File.size(bundle.file) >> 20} MB)")
-      @guest.upload(bundle.file)
-      @guest.run("install the programs", <<~SCRIPT)
-        : >#{INSTALLED}
-        sh #{FOLDER}/install.sh #{FOLDER}
-        echo #{checksum} >#{INSTALLED}
-      SCRIPT
+      commit = @bundle.unbuilt_commit
+      return if commit && @guest.succeeds?("[ -e #{INSTALLED} ] && grep -qs '+#{commit}$' /usr/lib/labctl/share/build")
+
+      @bundle.build(@guest, machine.ui)
+      return if @guest.succeeds?("grep -qs #{Digest::SHA256.file(@bundle.file).hexdigest} #{INSTALLED}")
+
+      machine.ui.detail("Installing the programs (#{File.size(@bundle.file) >> 20} MB)")
+      @guest.upload(@bundle.file)
+      @guest.run("install the programs", "sh #{FOLDER}/install.sh #{FOLDER}")
     end
 
     def configure_node
@@ -62,23 +59,17 @@ module TurtleLab
       @guest.write("/etc/turtled/lab.yaml", @lab.guest_yaml)
       @guest.run("configure the node", <<~SCRIPT)
         export LAB_PROVIDER=#{machine.provider_name} LAB_ENGINE=#{@lab.engine}
+        # Vagrant sets the host name only at the first boot, which the user may have interrupted.
+        grep -qsx #{machine.name} /etc/hostname || { echo #{machine.name} >/etc/hostname; hostname -F /etc/hostname; }
         sh #{FOLDER}/provision.sh #{node.values_at("vm", "name").shelljoin}
         rm -rf #{FOLDER}
       SCRIPT
       machine.ui.detail(windows_advice) if HostShell.windows?
     end
 
-    # The host needs its labctl even if the box came with the programs.
-    def provide_labctl
-      bundle = BundleBuilder.new(@lab.root)
-      bundle.build_in_guest(@guest, machine.ui) if bundle.built_in_guest?
-    end
-
     def windows_advice
       launcher = ENV.key?("MSYSTEM") ? "labctl/bin/labctl" : ".\\labctl\\bin\\labctl"
-      return "On Windows, labctl is #{launcher}." if BundleBuilder.new(@lab.root).host_has_labctl?
-
-      "On Windows run `vagrant provision --provision-with start` instead."
+      "On Windows, labctl is #{launcher}."
     end
   end
 end

@@ -2,10 +2,15 @@ module TurtleLab
   # A middleware around `vagrant up`. To an error of Vagrant or the provider, it adds the fix if one
   # is known, and says whether the machine is left.
   class UpFailureReporter
-    REGISTRY_FIX = "Vagrant's public registry of boxes was due to close at the end of 2026. Use " \
-                   "centos/stream10 or almalinux/10, or name the box's own source in lab.yaml: " \
-                   "box: { url: URL } (a .box file or a catalog).".freeze
+    REGISTRY_FIX = "Vagrant's public registry of boxes has closed. Use centos/stream10 or almalinux/10, or name " \
+                   "the box's own source in lab.yaml: box: { url: URL } (a .box file or a catalog).".freeze
+    # vagrant-libvirt raises Fog's timeout when a guest has not asked for its address.
+    NO_ADDRESS_FIX = "The guest did not boot, or got no address. Let the host's firewall pass DHCP on libvirt's " \
+                     "bridges. A release 10 needs an x86-64-v3 CPU: on an older one, use LAB_BOX=centos/stream9. " \
+                     "To watch a boot, run `vagrant up --no-destroy-on-error`, and `virsh --connect " \
+                     "qemu:///system console NAME` with the name that `virsh list` shows.".freeze
     FIXES = {
+      /wait_for timeout/ => NO_ADDRESS_FIX,
       /VERR_VMX_IN_VMX_ROOT_MODE/ => "KVM holds the CPU: run `sudo modprobe -r kvm_intel`.",
       /VERR_SVM_IN_USE/ => "KVM holds the CPU: run `sudo modprobe -r kvm_amd`.",
       /VERR_VM_DRIVER_NOT_INSTALLED|vboxdrv|terminated unexpectedly during startup/ =>
