@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -142,12 +143,15 @@ class VagrantAdoptionTest {
     void insideAMachineLabctlDescribesTheNodeAndCreatesNothing() throws Exception {
         FileTree.remove(folder.resolve(".vagrant"));
         Files.delete(folder.resolve("lab.yaml"));
-        for (var command : List.of("start", "status", "logs", "doctor", "up", "down")) {
-            var run = LabctlRun.labctl(folder, driver, Map.of("TURTLE_MACHINE_NOTE", "This is turtle1"), command);
+        var exercises = List.of("lesson start first-cluster", "incident start no-space");
+        var commands = Stream.concat(Stream.of("start", "status", "logs", "doctor", "up", "down"), exercises.stream());
+        for (var command : commands.toList()) {
+            var variables = Map.of("TURTLE_MACHINE_NOTE", "This is turtle1");
+            var run = LabctlRun.labctl(folder, driver, variables, command.split(" ", -1));
             assertThat(run.err())
                     .as(command)
                     .contains("on the host", "This is turtle1")
-                    .doesNotContain("labctl up");
+                    .doesNotContain("labctl up", "cannot remove");
         }
         assertThat(driver.acts).isEmpty();
     }

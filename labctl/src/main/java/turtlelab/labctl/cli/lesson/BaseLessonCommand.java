@@ -126,6 +126,7 @@ abstract class BaseLessonCommand implements Callable<Integer> {
     /** Begins a lesson in the participant's language, and shows this step of it. */
     final int begin(RawLesson rawLesson, Optional<Path> origin, LessonTarget target, boolean replace, int step)
             throws InterruptedException {
+        options.finder().requireHost();
         LessonCommands.validate(rawLesson); // reports errors with the author's file names
         var lesson = rawLesson.parse();
         var _ = new LessonPrograms(context().programs(), lesson, target)
