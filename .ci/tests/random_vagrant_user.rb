@@ -120,6 +120,7 @@ class RandomVagrantUserTest < Minitest::Test
     copy = "#{@home} copy"
     return if machines.empty?
 
+    puts "$ cp -a the folder"
     FileUtils.mkdir(copy)
     system("cp", "-a", *Dir.glob("{Vagrantfile,bootstrap,lab.yaml,.vagrant,.lab}"), copy, exception: true)
     before = machines
