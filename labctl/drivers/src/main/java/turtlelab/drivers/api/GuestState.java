@@ -18,4 +18,9 @@ public record GuestState(Duration clockLag, Duration queryTime, String build, bo
     public boolean isClockBehind() {
         return clockLag.minus(queryTime).compareTo(TOLERANCE) > 0;
     }
+
+    /** Whether it can be behind. A start sets such a clock, so that no faster query finds it behind afterwards. */
+    public boolean mayClockBeBehind() {
+        return clockLag.compareTo(TOLERANCE) > 0;
+    }
 }

@@ -22,6 +22,17 @@ class GuestProbeTest {
     }
 
     @Test
+    void aSlowQueryDoesNotClearAClockThatAFastOneFindsBehind() {
+        var slow = GuestProbe.parse("\n0\n999000\n", BEFORE, BEFORE.plusSeconds(4));
+
+        assertThat(slow.isClockBehind()).isFalse();
+        assertThat(slow.mayClockBeBehind()).isTrue();
+        assertThat(GuestProbe.parse("\n0\n1003000\n", BEFORE, BEFORE.plusSeconds(4))
+                        .mayClockBeBehind())
+                .isFalse();
+    }
+
+    @Test
     void theBuildAndAReplacedProgramAreRead() {
         var state = GuestProbe.parse("0.5.0+abc\n2\n1000000\n", BEFORE, BEFORE);
 

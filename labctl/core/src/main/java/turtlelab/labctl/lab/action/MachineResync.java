@@ -36,13 +36,13 @@ record MachineResync(LiveLab lab, ProgressReporter progress, Duration timeout) {
         return true;
     }
 
-    /** Sets each clock that is behind. With such a clock, a new certificate is not yet valid. */
+    /** Sets each clock that may be behind. With such a clock, a new certificate is not yet valid. */
     void setClocks(List<NodeSpec> nodes) throws InterruptedException {
         InParallel.forEach(
                 nodes,
                 node -> lab.driver()
                         .inspectGuest(node)
-                        .filter(GuestState::isClockBehind)
+                        .filter(GuestState::mayClockBeBehind)
                         .ifPresent(it -> advanceClock(node, it.clockLag())));
     }
 
