@@ -12,9 +12,7 @@ module TurtleLab
     def call(env)
       machine = env[:machine]
       root = machine.env.root_path
-      if machine.config.vm.provisioners.any? { |it| it.type == :turtle_node }
-        return track(machine, env[:machine_action]) { @app.call(env) }
-      end
+      return track(machine, env[:machine_action]) { @app.call(env) } if node?(machine)
 
       # Given an ID, Vagrant acts on the machine of any project.
       MachineRecord.new(machine).mark_not_a_node(LabConfig.new(root.to_s)) if root.join("bootstrap/vagrant").exist?
@@ -23,12 +21,16 @@ module TurtleLab
 
     private
 
+    def node?(machine)
+      machine.config.vm.provisioners.any? { |it| it.type == :turtle_node }
+    end
+
     def track(machine, action)
       lab = LabConfig.new(machine.env.root_path.to_s)
       record = MachineRecord.new(machine)
       id = machine.id
       record.forget_access if STOPPING.include?(action)
-      record.mark_restored if action == :snapshot_restore && id
+      prepare_restore(machine, record) if action == :snapshot_restore && id
       yield
       record.running? ? record.write_access(lab) : record.forget_access
       end_if_last(machine, lab) if action == :destroy
@@ -36,6 +38,22 @@ module TurtleLab
       lab.remember_variables if action != :destroy && lab&.machines?
       LabIndex.release(id) if id && id != machine.id
       LabIndex.new(lab.root).claim(machine, lab) if lab && machine.id
+    end
+
+    # Vagrant restores one machine after the other. A restored member would copy the later writes from those that
+    # follow, so their daemons are stopped first.
+    def prepare_restore(machine, record)
+      record.mark_restored
+      vagrant = machine.env
+      named = vagrant.machine_names.select { |name| ARGV.include?(name.to_s) }
+      targets = named.empty? ? vagrant.machine_names : named.sort_by { |name| ARGV.index(name.to_s) }
+      following = vagrant.active_machines.to_h.slice(*targets.drop_while { |name| name != machine.name }.drop(1))
+      following.each do |name, provider|
+        other = vagrant.machine(name, provider)
+        next unless node?(other) && MachineRecord.new(other).running?
+
+        other.communicate.sudo("systemctl stop turtled; systemctl stop etcd", error_check: false)
+      end
     end
 
     # Vagrant forgets a machine that was deleted without it only when it loads that machine.
