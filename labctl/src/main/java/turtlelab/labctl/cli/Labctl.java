@@ -9,6 +9,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.ParameterException;
+import turtlelab.classroom.command.CommandInterpreter;
 import turtlelab.common.base.Clock;
 import turtlelab.common.base.DebugLog;
 import turtlelab.common.base.StdStreams;
@@ -37,7 +38,6 @@ import turtlelab.labctl.render.ExitCodes;
 import turtlelab.labctl.render.PrintStreamWriter;
 import turtlelab.labctl.render.ProgramName;
 import turtlelab.labctl.render.Terminal;
-import turtlelab.labctl.teach.command.CommandInterpreter;
 
 /** The entry point of labctl. When launched as etcdctl it delegates to {@link EtcdctlMain}. */
 @Command(

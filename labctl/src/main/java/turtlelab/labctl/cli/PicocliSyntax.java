@@ -6,9 +6,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
-import turtlelab.labctl.teach.command.CommandSyntaxException;
-import turtlelab.labctl.teach.command.LabctlSyntax;
-import turtlelab.labctl.teach.command.ParsedCommand;
+import turtlelab.classroom.command.CommandSyntaxException;
+import turtlelab.classroom.command.LabctlSyntax;
+import turtlelab.classroom.command.ParsedCommand;
 
 /** The syntax of labctl's commands, as picocli reads it. */
 public final class PicocliSyntax implements LabctlSyntax {

@@ -6,10 +6,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import turtlelab.classroom.command.CommandSyntaxException;
 import turtlelab.etcdctl.EtcdctlLine;
 import turtlelab.etcdctl.flag.GoFlagException;
 import turtlelab.labctl.cli.PicocliSyntax;
-import turtlelab.labctl.teach.command.CommandSyntaxException;
 
 /** The check that the commands which a text suggests, between backticks, are ones that labctl accepts. */
 final class SuggestedCommands {

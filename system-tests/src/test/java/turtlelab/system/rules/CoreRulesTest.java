@@ -19,8 +19,9 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import turtlelab.classroom.action.CommandConsole;
+import turtlelab.classroom.command.CommandInterpreter;
+import turtlelab.classroom.command.LessonScope;
 import turtlelab.classroom.host.SeatDirectory;
-import turtlelab.classroom.lesson.format.LessonScope;
 import turtlelab.common.client.LivenessProbe;
 import turtlelab.drivers.api.Driver;
 import turtlelab.drivers.exec.Shell;
@@ -29,7 +30,6 @@ import turtlelab.labctl.fault.MachineReset;
 import turtlelab.labctl.lab.LabSpec;
 import turtlelab.labctl.lab.NodeData;
 import turtlelab.labctl.lab.status.LabStatus;
-import turtlelab.labctl.teach.command.CommandInterpreter;
 import turtlelab.labctl.teach.lesson.CapturingInvoker;
 import turtlelab.labctl.teach.lesson.LessonHost;
 
@@ -171,7 +171,7 @@ class CoreRulesTest {
     void onlyTheAllowListDecidesWhichFilesACommandMayName() {
         noClasses()
                 .that()
-                .resideOutsideOfPackage("turtlelab.labctl.teach.command")
+                .resideOutsideOfPackage("turtlelab.classroom.command")
                 .should()
                 .callMethodWhere(describe(
                         "it checks a file for another class",

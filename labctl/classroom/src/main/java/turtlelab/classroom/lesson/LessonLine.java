@@ -1,7 +1,6 @@
 package turtlelab.classroom.lesson;
 
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 import turtlelab.classroom.lesson.check.Clauses;
 
@@ -14,8 +13,6 @@ public sealed interface LessonLine {
      * @param input its standard input
      */
     record Run(List<String> args, boolean fails, String input) implements LessonLine {
-        /** The programs besides labctl. */
-        public static final Set<String> CLIENTS = Set.of("etcdctl", "etcdutl", "kubectl");
 
         public String command() {
             return args.getFirst();

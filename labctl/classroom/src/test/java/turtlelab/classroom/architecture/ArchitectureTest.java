@@ -14,7 +14,7 @@ class ArchitectureTest implements LayeringRules {
             List.of("web", "lesson", "journal"),
             List.of("incident"),
             List.of("state", "action"),
-            List.of("event"));
+            List.of("event", "command"));
 
     @Override
     public PackageLayers layers() {

@@ -10,13 +10,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import turtlelab.classroom.lesson.format.InvalidLessonException;
 import turtlelab.classroom.lesson.format.LessonCatalog;
+import turtlelab.classroom.lesson.format.LessonCommands;
 import turtlelab.classroom.lesson.format.RawLesson;
 import turtlelab.common.base.Spelling;
 import turtlelab.common.base.UserLocale;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.provider.CliSession;
-import turtlelab.labctl.teach.command.LessonCommands;
 import turtlelab.labctl.teach.lesson.BuiltInLessons;
 
 /**

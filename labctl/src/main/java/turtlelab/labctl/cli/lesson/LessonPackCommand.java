@@ -6,10 +6,10 @@ import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 import turtlelab.classroom.lesson.format.LessonCatalog;
+import turtlelab.classroom.lesson.format.LessonCommands;
 import turtlelab.classroom.lesson.format.LessonPack;
 import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.render.ExitCodes;
-import turtlelab.labctl.teach.command.LessonCommands;
 
 /** {@code labctl lesson pack}. */
 @Command(

@@ -11,14 +11,14 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import turtlelab.classroom.lesson.Lesson;
+import turtlelab.classroom.lesson.format.LessonCommands;
+import turtlelab.classroom.lesson.format.LessonTextLinter;
 import turtlelab.classroom.lesson.format.RawLesson;
 import turtlelab.drivers.exec.CtrlCHandler;
 import turtlelab.drivers.exec.FileTree;
 import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.lab.LabFile;
 import turtlelab.labctl.render.ExitCodes;
-import turtlelab.labctl.teach.command.LessonCommands;
-import turtlelab.labctl.teach.command.LessonTextLinter;
 import turtlelab.labctl.teach.lesson.LessonPrograms;
 import turtlelab.labctl.teach.lesson.LessonVerifier;
 

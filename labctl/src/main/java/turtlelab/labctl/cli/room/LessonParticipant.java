@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import turtlelab.classroom.command.LabWorkspace;
 import turtlelab.classroom.event.LabEvent;
 import turtlelab.classroom.lesson.LessonProgress;
 import turtlelab.classroom.room.message.SeatDetails;
@@ -13,7 +14,6 @@ import turtlelab.classroom.room.participant.RoomParticipant;
 import turtlelab.labctl.cli.support.LabctlVersion;
 import turtlelab.labctl.lab.Seat;
 import turtlelab.labctl.render.ExitCodes;
-import turtlelab.labctl.teach.command.LabWorkspace;
 import turtlelab.labctl.teach.incident.IncidentSource;
 import turtlelab.labctl.teach.lesson.ProgressStore;
 

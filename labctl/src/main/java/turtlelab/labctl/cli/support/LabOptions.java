@@ -8,6 +8,8 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
+import turtlelab.classroom.command.CommandInterpreter;
+import turtlelab.classroom.command.LabWorkspace;
 import turtlelab.drivers.Drivers;
 import turtlelab.drivers.cloud.CloudDriver;
 import turtlelab.drivers.exec.LabException;
@@ -25,8 +27,6 @@ import turtlelab.labctl.provider.LabLocation;
 import turtlelab.labctl.provider.LabProvider;
 import turtlelab.labctl.provider.NodeNames;
 import turtlelab.labctl.render.ProgressReporter;
-import turtlelab.labctl.teach.command.CommandInterpreter;
-import turtlelab.labctl.teach.command.LabWorkspace;
 
 /** The options that select a command's lab. */
 public final class LabOptions {

@@ -22,6 +22,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import turtlelab.classroom.action.CommandConsole;
+import turtlelab.classroom.command.CommandInterpreter;
+import turtlelab.classroom.command.LabWorkspace;
+import turtlelab.classroom.command.ParsedCommand;
 import turtlelab.classroom.journal.ConsoleLog;
 import turtlelab.common.base.RecordingClock;
 import turtlelab.common.fixture.TestNetwork;
@@ -31,9 +34,6 @@ import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.provider.CliSession;
 import turtlelab.labctl.provider.LabFinder;
 import turtlelab.labctl.render.ExitCodes;
-import turtlelab.labctl.teach.command.CommandInterpreter;
-import turtlelab.labctl.teach.command.LabWorkspace;
-import turtlelab.labctl.teach.command.ParsedCommand;
 
 /** Tests of what the box makes of typed text. Its clients only print what they were given. */
 class CommandBoxIT {

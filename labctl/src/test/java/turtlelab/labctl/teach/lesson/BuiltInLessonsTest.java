@@ -23,10 +23,10 @@ import turtlelab.classroom.lesson.LessonStep;
 import turtlelab.classroom.lesson.check.CheckKeyword;
 import turtlelab.classroom.lesson.check.LessonPlaceholders;
 import turtlelab.classroom.lesson.check.ObservedLab;
+import turtlelab.classroom.lesson.format.LessonCommands;
+import turtlelab.classroom.lesson.format.LessonTextLinter;
 import turtlelab.classroom.lesson.format.RawLesson;
 import turtlelab.common.labcontrol.SafetyRule;
-import turtlelab.labctl.teach.command.LessonCommands;
-import turtlelab.labctl.teach.command.LessonTextLinter;
 
 class BuiltInLessonsTest {
     @Test

@@ -5,6 +5,9 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import turtlelab.classroom.command.LessonScope;
+import turtlelab.classroom.command.ParsedCommand;
+import turtlelab.classroom.command.RefusedLineException;
 import turtlelab.classroom.lesson.LabOperation;
 import turtlelab.classroom.lesson.LessonLine;
 import turtlelab.classroom.lesson.check.CheckKeyword;
@@ -140,7 +143,7 @@ public final class LessonLineParser {
 
     private static List<String> args(String text) {
         var args = ShellTokenizer.splitLessonLine(text.replaceFirst("^\\{etcdutl}", "etcdutl"));
-        if (args.size() > 1 && LessonLine.Run.CLIENTS.contains(args.getFirst())) {
+        if (args.size() > 1 && ParsedCommand.CLIENTS.contains(args.getFirst())) {
             return args;
         }
         if (args.size() < 2 || !args.getFirst().equals("labctl")) {

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import turtlelab.classroom.command.LessonScope;
 import turtlelab.classroom.lesson.LabOperation;
 import turtlelab.classroom.lesson.LessonLine;
 import turtlelab.classroom.lesson.LessonSetup;

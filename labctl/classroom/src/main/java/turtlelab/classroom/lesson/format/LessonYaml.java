@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import turtlelab.classroom.command.RefusedLineException;
 import turtlelab.common.base.DecodedText;
 import turtlelab.common.yaml.YamlLineException;
 import turtlelab.common.yaml.YamlTree;

@@ -3,6 +3,7 @@ package turtlelab.classroom.lesson.format;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import turtlelab.classroom.command.RefusedLineException;
 
 /**
  * The tokenizer of lessons and the command box. Typed text gives the words that {@code sh} would give, and whatever a

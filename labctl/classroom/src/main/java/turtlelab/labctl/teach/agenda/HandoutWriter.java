@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import turtlelab.classroom.command.ParsedCommand;
 import turtlelab.classroom.lesson.IncidentDefinition;
 import turtlelab.classroom.lesson.Lesson;
 import turtlelab.classroom.lesson.LessonLine;
@@ -159,7 +160,7 @@ td, th { padding: 0.1em 1.5em 0.1em 0; text-align: left; } pre { white-space: pr
                 (run.input().isEmpty()
                                 ? ""
                                 : "printf '%s' | ".formatted(run.input().replace("\n", "\\n")))
-                        + (LessonLine.Run.CLIENTS.contains(run.command()) ? "" : "labctl ")
+                        + (ParsedCommand.CLIENTS.contains(run.command()) ? "" : "labctl ")
                         + String.join(" ", run.args());
             case LessonLine.Timed(var run) -> "time " + describe(run);
             case LessonLine.Background(var run) -> describe(run) + " &";

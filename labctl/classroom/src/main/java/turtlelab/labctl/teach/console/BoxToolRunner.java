@@ -6,12 +6,12 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import turtlelab.classroom.lesson.format.RefusedLineException;
+import turtlelab.classroom.command.AllowList;
+import turtlelab.classroom.command.BoxTool;
+import turtlelab.classroom.command.ParsedCommand;
+import turtlelab.classroom.command.RefusedLineException;
 import turtlelab.common.host.UserShell;
 import turtlelab.common.http.SimpleHttp;
-import turtlelab.labctl.teach.command.AllowList;
-import turtlelab.labctl.teach.command.BoxTool;
-import turtlelab.labctl.teach.command.ParsedCommand;
 import turtlelab.labctl.teach.lesson.ExerciseTools;
 
 /**

@@ -15,13 +15,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
 import turtlelab.classroom.action.CommandConsole;
+import turtlelab.classroom.command.CommandCompleter;
+import turtlelab.classroom.command.CommandProfile;
+import turtlelab.classroom.command.LabWorkspace;
+import turtlelab.classroom.command.RefusedLineException;
 import turtlelab.classroom.journal.ConsoleLog;
-import turtlelab.classroom.lesson.format.RefusedLineException;
 import turtlelab.common.base.DebugLog;
 import turtlelab.labctl.render.ExitCodes;
-import turtlelab.labctl.teach.command.CommandCompleter;
-import turtlelab.labctl.teach.command.CommandProfile;
-import turtlelab.labctl.teach.command.LabWorkspace;
 import turtlelab.labctl.teach.lesson.BuiltInLessons;
 
 /** The command box of one lab. Commands outlive the page that typed them, within limits. */

@@ -3,7 +3,7 @@ package turtlelab.labctl.teach.console;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntSupplier;
-import turtlelab.labctl.teach.command.ParsedCommand;
+import turtlelab.classroom.command.ParsedCommand;
 
 /** What stands between an allowed command and its run, such as the limits of a hosted seat. */
 public interface CommandGate {

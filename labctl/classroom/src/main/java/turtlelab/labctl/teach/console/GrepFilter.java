@@ -5,9 +5,9 @@ import com.google.re2j.PatternSyntaxException;
 import java.time.Duration;
 import java.util.Set;
 import java.util.stream.Collectors;
-import turtlelab.classroom.lesson.format.RefusedLineException;
+import turtlelab.classroom.command.ParsedCommand;
+import turtlelab.classroom.command.RefusedLineException;
 import turtlelab.common.base.Clock;
-import turtlelab.labctl.teach.command.ParsedCommand;
 
 /** The command box's grep. In a shared server it needs RE2, which never backtracks, and a time budget. */
 final class GrepFilter implements LineSink {

@@ -11,9 +11,9 @@ import java.util.StringTokenizer;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import turtlelab.classroom.lesson.format.RefusedLineException;
+import turtlelab.classroom.command.ParsedCommand;
+import turtlelab.classroom.command.RefusedLineException;
 import turtlelab.common.base.Clock;
-import turtlelab.labctl.teach.command.ParsedCommand;
 
 /** The command box's head, tail and wc. */
 final class LineFilters {

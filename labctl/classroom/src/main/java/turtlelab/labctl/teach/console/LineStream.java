@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
 import org.jspecify.annotations.Nullable;
-import turtlelab.classroom.lesson.format.RefusedLineException;
+import turtlelab.classroom.command.RefusedLineException;
 
 /**
  * A stream that passes whole lines to a sink. A command may write from any of its threads, so a failure of the sink

@@ -5,10 +5,10 @@ import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.regex.Pattern;
+import turtlelab.classroom.command.LessonScope;
+import turtlelab.classroom.command.RefusedLineException;
+import turtlelab.classroom.command.ShortPaths;
 import turtlelab.classroom.journal.ConsoleLog;
-import turtlelab.classroom.lesson.format.LessonScope;
-import turtlelab.classroom.lesson.format.RefusedLineException;
-import turtlelab.labctl.teach.command.ShortPaths;
 
 /** The part of the transcript that one command writes. It shortens the server's paths, and bounds the output. */
 final class OutputBlock implements LineSink {

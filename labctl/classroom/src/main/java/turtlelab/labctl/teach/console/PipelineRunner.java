@@ -12,13 +12,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import turtlelab.classroom.command.AllowList;
+import turtlelab.classroom.command.BoxTool;
+import turtlelab.classroom.command.CommandProfile;
+import turtlelab.classroom.command.LessonScope;
+import turtlelab.classroom.command.RefusedLineException;
 import turtlelab.classroom.lesson.LessonLine;
-import turtlelab.classroom.lesson.format.LessonScope;
-import turtlelab.classroom.lesson.format.RefusedLineException;
 import turtlelab.labctl.render.ExitCodes;
-import turtlelab.labctl.teach.command.AllowList;
-import turtlelab.labctl.teach.command.BoxTool;
-import turtlelab.labctl.teach.command.CommandProfile;
 
 /** A runner of one typed pipeline: a source of input if there is one, then a command, then filters. */
 final class PipelineRunner {

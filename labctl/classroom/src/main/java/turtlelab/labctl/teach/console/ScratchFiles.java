@@ -8,11 +8,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.stream.Stream;
-import turtlelab.classroom.lesson.format.RefusedLineException;
+import turtlelab.classroom.command.ParsedCommand;
+import turtlelab.classroom.command.RefusedLineException;
 import turtlelab.drivers.exec.FileTree;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.render.SizeFormat;
-import turtlelab.labctl.teach.command.ParsedCommand;
 
 /** The command box's ls, cat, rm and redirections. The allow list has checked every path that arrives here. */
 final class ScratchFiles {

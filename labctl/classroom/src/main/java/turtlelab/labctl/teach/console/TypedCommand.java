@@ -2,8 +2,8 @@ package turtlelab.labctl.teach.console;
 
 import java.util.List;
 import java.util.Map;
-import turtlelab.classroom.lesson.LessonLine;
-import turtlelab.classroom.lesson.format.RefusedLineException;
+import turtlelab.classroom.command.ParsedCommand;
+import turtlelab.classroom.command.RefusedLineException;
 
 /**
  * One command of the command box, with its pipes and redirections. Nothing in it has passed the allow list yet.
@@ -36,7 +36,7 @@ public record TypedCommand(
     /** A stage's words as the allow list takes them: labctl's arguments, or a client's name and arguments. */
     public static List<String> toArgs(List<String> words) {
         var program = words.getFirst();
-        if (!program.equals("labctl") && !LessonLine.Run.CLIENTS.contains(program)) {
+        if (!program.equals("labctl") && !ParsedCommand.CLIENTS.contains(program)) {
             throw new RefusedLineException("'%s' is not a command of this box: `help` lists them".formatted(program));
         }
         var complete = words.size() == 1 ? List.of(program, "help") : words;

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import turtlelab.classroom.lesson.format.RefusedLineException;
+import turtlelab.classroom.command.RefusedLineException;
 import turtlelab.classroom.lesson.format.ShellTokenizer;
 
 /** A parser of what is typed or pasted into the command box. One instance reads one command. */

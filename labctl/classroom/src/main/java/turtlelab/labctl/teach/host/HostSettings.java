@@ -4,9 +4,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Function;
+import turtlelab.classroom.command.LabWorkspace;
 import turtlelab.classroom.room.message.RoomAddress;
 import turtlelab.classroom.room.participant.RoomParticipant;
-import turtlelab.labctl.teach.command.LabWorkspace;
 
 /**
  * How a machine hosts seats.

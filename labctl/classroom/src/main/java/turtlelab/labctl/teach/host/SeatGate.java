@@ -10,12 +10,12 @@ import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import turtlelab.classroom.action.SeatOverview;
+import turtlelab.classroom.command.CommandTrait;
+import turtlelab.classroom.command.ParsedCommand;
+import turtlelab.classroom.command.RefusedLineException;
 import turtlelab.classroom.journal.ConsoleLog;
-import turtlelab.classroom.lesson.format.RefusedLineException;
 import turtlelab.classroom.room.message.SeatMessage;
 import turtlelab.labctl.render.ExitCodes;
-import turtlelab.labctl.teach.command.CommandTrait;
-import turtlelab.labctl.teach.command.ParsedCommand;
 import turtlelab.labctl.teach.console.CommandGate;
 
 /** The limits of a hosted seat that lie beyond its command line: disk space, and its turn. */

@@ -16,6 +16,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.function.UnaryOperator;
+import turtlelab.classroom.command.LabWorkspace;
 import turtlelab.classroom.host.SeatDirectory;
 import turtlelab.classroom.page.ViewBackend;
 import turtlelab.classroom.room.message.PrivateJsonFile;
@@ -36,7 +37,6 @@ import turtlelab.etcdctl.client.GrpcWarmUp;
 import turtlelab.labctl.lab.LabFile;
 import turtlelab.labctl.lab.Seat;
 import turtlelab.labctl.render.ErrorPrinter;
-import turtlelab.labctl.teach.command.LabWorkspace;
 
 /** The hosted seats of one machine. They are stored, so a restart finds them and their labs. */
 public final class SeatHost implements SeatDirectory, AutoCloseable {

@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import turtlelab.classroom.command.CommandInterpreter;
+import turtlelab.classroom.command.LabWorkspace;
 import turtlelab.common.base.Clock;
 import turtlelab.drivers.machine.MachineDriver;
 import turtlelab.labctl.lab.LabFolder;
@@ -14,8 +16,6 @@ import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.ProgramLocator;
 import turtlelab.labctl.lab.Seat;
 import turtlelab.labctl.provider.CliSession;
-import turtlelab.labctl.teach.command.CommandInterpreter;
-import turtlelab.labctl.teach.command.LabWorkspace;
 import turtlelab.labctl.teach.lesson.CapturingInvoker;
 import turtlelab.labctl.teach.lesson.LessonHost;
 

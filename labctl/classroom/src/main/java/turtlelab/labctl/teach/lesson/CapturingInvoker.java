@@ -7,10 +7,10 @@ import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.util.HashMap;
 import java.util.List;
+import turtlelab.classroom.command.CommandInterpreter;
 import turtlelab.common.base.StdStreams;
 import turtlelab.labctl.provider.CliSession;
 import turtlelab.labctl.render.Terminal;
-import turtlelab.labctl.teach.command.CommandInterpreter;
 
 /** A runner of an exercise's labctl commands, without the participant's endpoints and credentials. */
 public record CapturingInvoker(CommandInterpreter invoker, CliSession session) {

@@ -11,9 +11,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import turtlelab.classroom.command.AllowList;
+import turtlelab.classroom.command.CommandProfile;
+import turtlelab.classroom.command.CommandSyntaxException;
+import turtlelab.classroom.command.CommandTrait;
+import turtlelab.classroom.command.LessonScope;
+import turtlelab.classroom.command.RefusedLineException;
 import turtlelab.classroom.lesson.IncidentDefinition;
-import turtlelab.classroom.lesson.format.LessonScope;
-import turtlelab.classroom.lesson.format.RefusedLineException;
 import turtlelab.common.http.SimpleHttp;
 import turtlelab.drivers.exec.LocalShell;
 import turtlelab.drivers.exec.ShellCommand;
@@ -22,10 +26,6 @@ import turtlelab.labctl.lab.SharedLoopback;
 import turtlelab.labctl.lab.kube.KubeControlPlane;
 import turtlelab.labctl.lab.status.ClusterProbe;
 import turtlelab.labctl.render.ExitCodes;
-import turtlelab.labctl.teach.command.AllowList;
-import turtlelab.labctl.teach.command.CommandProfile;
-import turtlelab.labctl.teach.command.CommandSyntaxException;
-import turtlelab.labctl.teach.command.CommandTrait;
 
 /** A runner of a lesson's expanded commands, which confines them to the lesson's lab. */
 record LessonCommandRunner(LessonHost host, LessonPrograms programs, ProgressStore store) {

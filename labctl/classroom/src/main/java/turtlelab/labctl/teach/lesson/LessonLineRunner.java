@@ -7,6 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import turtlelab.classroom.command.ParsedCommand;
+import turtlelab.classroom.command.RefusedLineException;
 import turtlelab.classroom.lesson.LabOperation;
 import turtlelab.classroom.lesson.Lesson;
 import turtlelab.classroom.lesson.LessonLine;
@@ -14,7 +16,6 @@ import turtlelab.classroom.lesson.LessonProgress;
 import turtlelab.classroom.lesson.check.LessonPlaceholders;
 import turtlelab.classroom.lesson.check.ObservedLab;
 import turtlelab.classroom.lesson.check.StepHistory;
-import turtlelab.classroom.lesson.format.RefusedLineException;
 import turtlelab.common.base.Deadline;
 import turtlelab.common.base.IoErrors;
 import turtlelab.common.text.Printable;
@@ -160,7 +161,7 @@ record LessonLineRunner(
     }
 
     private static String typed(LessonLine.Run run) {
-        var command = (LessonLine.Run.CLIENTS.contains(run.command()) ? "" : "labctl ")
+        var command = (ParsedCommand.CLIENTS.contains(run.command()) ? "" : "labctl ")
                 + ShellCommand.of(run.args()).commandLine();
         if (run.input().length() > MAX_SHOWN_INPUT) {
             return "%s  # reads %d bytes".formatted(command, run.input().length());

@@ -11,7 +11,7 @@ import turtlelab.classroom.lesson.LessonProgress;
 import turtlelab.classroom.lesson.LessonStep;
 import turtlelab.classroom.lesson.check.LessonPlaceholders;
 import turtlelab.classroom.lesson.check.StepHistory;
-import turtlelab.labctl.teach.command.LessonCommands;
+import turtlelab.classroom.lesson.format.LessonCommands;
 
 /**
  * The state of the current lesson after one check of its lab.

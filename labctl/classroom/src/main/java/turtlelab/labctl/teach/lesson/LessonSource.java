@@ -12,6 +12,7 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import turtlelab.classroom.command.ShortPaths;
 import turtlelab.classroom.event.LabEvent;
 import turtlelab.classroom.event.LabEventSource;
 import turtlelab.classroom.lesson.LessonStep.LiveQuestion;
@@ -25,7 +26,6 @@ import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.ProgramLocator;
-import turtlelab.labctl.teach.command.ShortPaths;
 
 /** An event source that publishes the participant's progress. It checks the step when something has happened. */
 public final class LessonSource implements LabEventSource {

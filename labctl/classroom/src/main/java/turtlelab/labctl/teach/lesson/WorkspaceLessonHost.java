@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import turtlelab.classroom.command.LabWorkspace;
 import turtlelab.common.base.Clock;
 import turtlelab.drivers.machine.MachineDriver;
 import turtlelab.labctl.lab.LabFolder;
@@ -11,7 +12,6 @@ import turtlelab.labctl.lab.LabSpec;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.ProgramLocator;
 import turtlelab.labctl.provider.LabFinder;
-import turtlelab.labctl.teach.command.LabWorkspace;
 
 /** An adapter that gives lessons access to this run of labctl. */
 public final class WorkspaceLessonHost implements LessonHost {

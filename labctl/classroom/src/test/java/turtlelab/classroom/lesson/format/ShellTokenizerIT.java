@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import turtlelab.classroom.command.RefusedLineException;
 
 /** Compares the tokenizer with the real {@code sh}. */
 class ShellTokenizerIT {

@@ -1,4 +1,4 @@
-package turtlelab.labctl.teach.command;
+package turtlelab.classroom.command;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

@@ -1,11 +1,9 @@
-package turtlelab.labctl.teach.command;
+package turtlelab.classroom.command;
 
 import java.net.URL;
 import java.time.Duration;
 import java.util.List;
 import java.util.regex.Pattern;
-import turtlelab.classroom.lesson.format.LessonScope;
-import turtlelab.classroom.lesson.format.RefusedLineException;
 import turtlelab.common.text.GoDuration;
 
 /** What a flag's value or an operand may be. A lesson is exempt from the limits that protect a shared machine. */

@@ -1,4 +1,4 @@
-package turtlelab.labctl.teach.command;
+package turtlelab.classroom.command;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -10,9 +10,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import turtlelab.classroom.lesson.LessonLine;
-import turtlelab.classroom.lesson.format.LessonScope;
-import turtlelab.classroom.lesson.format.RefusedLineException;
 import turtlelab.common.base.Json;
 import turtlelab.labctl.fault.FaultStore;
 
@@ -129,7 +126,7 @@ public record AllowList(CommandProfile profile, LessonScope scope) {
 
     /** labctl handles these words before it parses, so its parser would check another line than the one that runs. */
     private static void checkWords(List<String> typed) {
-        boolean isClient = typed.getFirst().equals("ctl") || LessonLine.Run.CLIENTS.contains(typed.getFirst());
+        boolean isClient = typed.getFirst().equals("ctl") || ParsedCommand.CLIENTS.contains(typed.getFirst());
         for (var word : typed) {
             if (word.matches("(?s)--(seat|lab)(=.*)?")) {
                 throw new RefusedLineException("--seat and --lab are not allowed here: commands act on your own lab");
@@ -197,8 +194,13 @@ public record AllowList(CommandProfile profile, LessonScope scope) {
         return rule;
     }
 
+    /** Whether any command has a flag of this name. */
+    public static boolean listsFlag(String name) {
+        return CommandRule.ALL.values().stream().anyMatch(it -> it.flags().containsKey(name));
+    }
+
     /** The words that may follow this program's name. */
-    List<String> verbsOf(String program) {
+    public List<String> verbsOf(String program) {
         if (program.equals("etcdutl")) {
             return List.of("snapshot status", "snapshot restore");
         }

@@ -1,6 +1,4 @@
-package turtlelab.labctl.teach.command;
-
-import turtlelab.classroom.lesson.format.RefusedLineException;
+package turtlelab.classroom.command;
 
 /** Thrown for a command line that its program would reject. Such a line cannot be checked, so it never runs. */
 public final class CommandSyntaxException extends RefusedLineException {

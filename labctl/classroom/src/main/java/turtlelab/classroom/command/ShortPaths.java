@@ -1,4 +1,4 @@
-package turtlelab.labctl.teach.command;
+package turtlelab.classroom.command;
 
 /** The spelling of a lab's files in the command box, which the {@link AllowList} turns back into paths. */
 public final class ShortPaths {

@@ -1,10 +1,9 @@
-package turtlelab.labctl.teach.command;
+package turtlelab.classroom.lesson.format;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import turtlelab.classroom.lesson.LessonMarkdown;
-import turtlelab.classroom.lesson.format.RawLesson;
 import turtlelab.common.text.Printable;
 
 /** A linter of the commands and images in a lesson's texts, translations and hints. It runs no command. */

@@ -1,4 +1,4 @@
-package turtlelab.labctl.teach.command;
+package turtlelab.classroom.command;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import turtlelab.classroom.lesson.format.RefusedLineException;
 
 /** A program that the command box imitates. Its flags are read as getopt reads them, and the allow list checks them. */
 public enum BoxTool {

@@ -1,5 +1,5 @@
 /** The commands of lessons and seats: how they are parsed and run, and which are allowed. */
 @NullMarked
-package turtlelab.labctl.teach.command;
+package turtlelab.classroom.command;
 
 import org.jspecify.annotations.NullMarked;

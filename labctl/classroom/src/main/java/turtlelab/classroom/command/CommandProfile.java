@@ -1,4 +1,4 @@
-package turtlelab.labctl.teach.command;
+package turtlelab.classroom.command;
 
 /** Who runs a command, which decides the columns of the allow list that apply. */
 public enum CommandProfile {

@@ -1,4 +1,4 @@
-package turtlelab.labctl.teach.command;
+package turtlelab.classroom.command;
 
 /** A property of a command in the last column of {@code allow-list.txt}. */
 public enum CommandTrait {

@@ -1,4 +1,4 @@
-package turtlelab.classroom.lesson.format;
+package turtlelab.classroom.command;
 
 import java.util.List;
 import java.util.function.Predicate;

@@ -1,4 +1,4 @@
-package turtlelab.classroom.lesson.format;
+package turtlelab.classroom.command;
 
 /** Thrown for a command that a lesson may not run; the message names the fix. */
 public class RefusedLineException extends RuntimeException {

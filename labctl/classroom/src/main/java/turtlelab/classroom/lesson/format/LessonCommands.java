@@ -1,15 +1,17 @@
-package turtlelab.labctl.teach.command;
+package turtlelab.classroom.lesson.format;
 
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import turtlelab.classroom.command.AllowList;
+import turtlelab.classroom.command.CommandProfile;
+import turtlelab.classroom.command.CommandSyntaxException;
+import turtlelab.classroom.command.CommandTrait;
+import turtlelab.classroom.command.LessonScope;
+import turtlelab.classroom.command.ParsedCommand;
+import turtlelab.classroom.command.RefusedLineException;
 import turtlelab.classroom.lesson.LessonLine;
-import turtlelab.classroom.lesson.format.InvalidLessonException;
-import turtlelab.classroom.lesson.format.LessonLineParser;
-import turtlelab.classroom.lesson.format.LessonScope;
-import turtlelab.classroom.lesson.format.RawLesson;
-import turtlelab.classroom.lesson.format.RefusedLineException;
 
 /** The allow list as it applies to a lesson's files, before their placeholders have values. */
 public final class LessonCommands {
@@ -71,7 +73,7 @@ public final class LessonCommands {
     private static void refuseUnknownWords(List<String> args, CommandSyntaxException error) {
         var first = args.getFirst();
         var verbs = LIST.verbsOf("labctl");
-        if (!LessonLine.Run.CLIENTS.contains(first) && !verbs.contains(first)) {
+        if (!ParsedCommand.CLIENTS.contains(first) && !verbs.contains(first)) {
             throw new RefusedLineException(InvalidLessonException.unknown("command for a lesson", first, verbs));
         }
         if (first.matches("ctl|etcdctl") && args.size() > 1 && !args.get(1).startsWith("-")) {
@@ -82,14 +84,11 @@ public final class LessonCommands {
         }
         for (var arg : args) {
             var flag = arg.split("=", 2)[0];
-            if (flag.matches("--.+") && String.valueOf(error.getMessage()).contains(flag) && !isListed(flag)) {
+            if (flag.matches("--.+")
+                    && String.valueOf(error.getMessage()).contains(flag)
+                    && !AllowList.listsFlag(flag.substring("--".length()))) {
                 throw error;
             }
         }
-    }
-
-    private static boolean isListed(String flag) {
-        var name = flag.substring("--".length());
-        return CommandRule.ALL.values().stream().anyMatch(it -> it.flags().containsKey(name));
     }
 }

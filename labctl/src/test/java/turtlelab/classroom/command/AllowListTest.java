@@ -1,4 +1,4 @@
-package turtlelab.labctl.teach.command;
+package turtlelab.classroom.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
@@ -14,8 +14,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import turtlelab.classroom.lesson.format.LessonScope;
-import turtlelab.classroom.lesson.format.RefusedLineException;
 import turtlelab.etcdctl.EtcdctlLine;
 import turtlelab.labctl.lab.ProgramLocator;
 import turtlelab.labctl.teach.console.TypedCommand;

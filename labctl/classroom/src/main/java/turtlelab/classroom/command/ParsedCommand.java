@@ -1,10 +1,11 @@
-package turtlelab.labctl.teach.command;
+package turtlelab.classroom.command;
 
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import turtlelab.etcdctl.EtcdctlLine;
 import turtlelab.etcdctl.EtcdctlMain;
@@ -20,12 +21,15 @@ import turtlelab.etcdctl.v3.V3Subcommand;
  * @param flags the values by long name, without dashes
  */
 public record ParsedCommand(String name, Map<String, List<String>> flags, List<String> operands) {
+    /** The programs besides labctl that a line may name. */
+    public static final Set<String> CLIENTS = Set.of("etcdctl", "etcdutl", "kubectl");
+
     /**
      * Parses the arguments of labctl, or a client's name and arguments.
      *
      * @throws CommandSyntaxException if they are wrong
      */
-    static ParsedCommand parse(List<String> args, Map<String, String> environment) {
+    public static ParsedCommand parse(List<String> args, Map<String, String> environment) {
         var rest = new ArrayList<>(args.subList(1, args.size()));
         try {
             return switch (args.getFirst()) {
