@@ -11,6 +11,8 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import turtlelab.classroom.command.CommandEffect;
+import turtlelab.classroom.command.ParsedCommand;
 import turtlelab.common.labclock.ClockSpeed;
 import turtlelab.common.tls.TlsFiles;
 import turtlelab.etcdctl.EtcdctlLine;
@@ -103,20 +105,24 @@ final class CtlCommand {
                 || line.filter(CtlCommand::namesEndpoints).isPresent()) {
             return env;
         }
-        var effect = line.map(CtlEffect::of).orElse(CtlEffect.NONE);
+        var effect = line.map(ParsedCommand::of)
+                .filter(ParsedCommand::needsLab)
+                .map(ParsedCommand::effect)
+                .orElse(CommandEffect.NONE);
+        boolean connects = effect != CommandEffect.NONE && effect != CommandEffect.META;
         var lab = LabFinder.findIn(session);
         if (lab.isPresent()) {
-            if (effect == CtlEffect.CHANGE && isTopLevel) {
+            if (effect.altersLab() && isTopLevel) {
                 new TargetNotice(session).announceFolder(lab.get().folder());
             }
-            env.put(ENDPOINTS, OptionValues.url(endpointsOf(lab.get(), args, effect)));
+            env.put(ENDPOINTS, OptionValues.url(endpointsOf(lab.get(), args, connects)));
             return env;
         }
         var ofSeat = session.seat().map(it -> it.serviceAddress(Ports.STANDARD.client()));
         ofSeat.ifPresent(it -> env.put(ENDPOINTS, OptionValues.url(it)));
-        if (effect != CtlEffect.NONE) {
+        if (connects) {
             var address = ofSeat.orElse(isV2(line.orElseThrow()) ? "127.0.0.1:2379 or 4001" : "127.0.0.1:2379");
-            new TargetNotice(session).announceDefault(folder(session), address, effect == CtlEffect.CHANGE);
+            new TargetNotice(session).announceDefault(folder(session), address, effect.altersLab());
         }
         return env;
     }
@@ -145,8 +151,8 @@ final class CtlCommand {
         return line.command().startsWith("v2 ");
     }
 
-    private static String endpointsOf(LiveLab lab, List<String> args, CtlEffect effect) {
-        if (effect != CtlEffect.NONE) {
+    private static String endpointsOf(LiveLab lab, List<String> args, boolean connects) {
+        if (connects) {
             new ClusterProbe(lab).requireOwnEndpoints();
         }
         return EtcdctlMain.calls(args, V3Subcommand.SNAPSHOT_SAVE) ? snapshotSource(lab) : lab.endpoints();

@@ -45,7 +45,7 @@ public final class PicocliSyntax implements LabctlSyntax {
     }
 
     /** Flags before a subcommand count too. */
-    private static ParsedCommand toCommand(CommandLine.ParseResult root) {
+    static ParsedCommand toCommand(CommandLine.ParseResult root) {
         var flags = new TreeMap<String, List<String>>();
         var operands = new ArrayList<String>();
         var name = "";

@@ -160,6 +160,26 @@ class LabResetIT {
         assertThat(player.isDone()).isTrue();
     }
 
+    @Test
+    void anUndoRepeatsEveryKindOfWrite() throws Exception {
+        var player = new LessonPlayer(terminal, folder, "replication");
+        var requests = List.of("lease grant 600", "role add app", "user add ada:secret", "compaction 1", "txn");
+        for (var request : requests) {
+            player.send("turtle1", request, "\nput color blue\n\n\n");
+        }
+        player.run("time deliver --to turtle2 --no-delay");
+        var before = player.describeLogs();
+        player.run("time deliver --to turtle3 --no-delay");
+
+        player.run("lesson undo");
+
+        assertThat(player.describeLogs()).isEqualTo(before);
+        assertThat(terminal.succeed("lesson undo --list"))
+                .contains("1. lease grant 600", "3. user add ada", "5. txn", "6. deliver")
+                .doesNotContain("7.");
+        assertThat(lab().folder().moves()).content().doesNotContain("secret");
+    }
+
     /** What a process holds after a full garbage collection. */
     private record Usage(int threads, int files, long heapBytes) {
         static Usage of(ProcessHandle process) {

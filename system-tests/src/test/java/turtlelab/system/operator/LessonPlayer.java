@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 import turtlelab.common.base.Json;
 import turtlelab.common.labclock.RaftStatusReport;
@@ -51,6 +52,13 @@ final class LessonPlayer {
         return time.nodes();
     }
 
+    /** The entries of each running node. */
+    Map<String, String> describeLogs() {
+        var logs = new TreeMap<String, String>();
+        nodes().forEach((name, report) -> logs.put(name, report.log().entries().toString()));
+        return logs;
+    }
+
     boolean leads(String node) {
         return nodes().get(node).standing().office() == RaftStatusReport.RaftRole.LEADER;
     }
@@ -73,12 +81,16 @@ final class LessonPlayer {
 
     /** Sends a request, and returns when the node has received it. The response may need further moves. */
     void send(String node, String request) {
-        if (isDone()) {
-            return;
+        if (!isDone()) {
+            send(node, request, "");
         }
+    }
+
+    /** Sends a request that may read this standard input, also in a step that is done. */
+    void send(String node, String request, String input) {
         var before = nodes().get(node).calls();
         var line = "ctl --endpoints=%s %s".formatted(lab.endpoint(lab.spec().node(node)), request);
-        var client = Thread.ofPlatform().daemon().start(() -> terminal.labctl(line));
+        var client = Thread.ofPlatform().daemon().start(() -> terminal.labctl(line, input));
         eventually(
                 node + " receives " + request,
                 () -> !client.isAlive() || !nodes().get(node).calls().equals(before));

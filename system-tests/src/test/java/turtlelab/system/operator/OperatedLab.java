@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static turtlelab.common.fixture.Eventually.eventually;
 
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -72,6 +72,11 @@ final class OperatedLab implements AutoCloseable {
 
     /** Runs labctl inside this JVM, since starting one for each command would triple the cost of a seed. */
     CommandLineLab.Result labctl(String line) {
+        return labctl(line, "");
+    }
+
+    /** Runs labctl with this standard input. */
+    CommandLineLab.Result labctl(String line, String input) {
         if (!denials.prefix().isEmpty()) {
             return runUnprivileged(line);
         }
@@ -81,7 +86,7 @@ final class OperatedLab implements AutoCloseable {
         environment.putAll(variables);
         environment.put("LAB_ROSTER", folder.toString());
         var session = Labctl.session(environment, folder)
-                .with(new StdStreams(InputStream.nullInputStream(), print, print), Terminal.none());
+                .with(new StdStreams(new ByteArrayInputStream(input.getBytes(UTF_8)), print, print), Terminal.none());
         // etcdctl resolves a file against the JVM's folder, and not against the session's.
         int exitCode = new Labctl(session)
                 .run(line.replace("snapshot save ", "snapshot save " + folder + "/")

@@ -16,13 +16,18 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * One row of {@code allow-list.txt}: what may follow a command.
+ * One row of {@code allow-list.txt}: what a command does, and what may follow it.
  *
  * @param operands a cell for each position
  * @param repeatsLast whether more operands may follow, under the last rule
  */
 record CommandRule(
-        boolean isListed, List<Cell> operands, boolean repeatsLast, Map<String, Cell> flags, Set<CommandTrait> traits) {
+        EffectRule effect,
+        boolean isListed,
+        List<Cell> operands,
+        boolean repeatsLast,
+        Map<String, Cell> flags,
+        Set<CommandTrait> traits) {
     /** The rule of each command, by its {@link ParsedCommand#name}. */
     static final Map<String, CommandRule> ALL = load();
 
@@ -46,14 +51,19 @@ record CommandRule(
         var rules = new LinkedHashMap<String, CommandRule>();
         var program = List.of("", "", "");
         for (var line : readRows()) {
-            var cells = Stream.of((line + "|||").split("\\|", -1))
+            var cells = Stream.of((line + "||||").split("\\|", -1))
                     .map(String::strip)
                     .toList();
             if (line.startsWith("[")) {
                 program = List.of(cells.getFirst().replaceAll("[\\[\\]]", ""), cells.get(1), cells.get(2));
                 continue;
             }
-            var rule = of(cells.get(1), program.get(1) + " " + cells.get(2), program.get(2) + " " + cells.get(3));
+            if (cells.get(1).isEmpty()) {
+                throw new IllegalStateException("this row of allow-list.txt states no effect: " + line);
+            }
+            var effect = EffectRule.parse(words(cells.get(1)).toList());
+            var rule =
+                    of(effect, cells.get(2), program.get(1) + " " + cells.get(3), program.get(2) + " " + cells.get(4));
             for (var name : cells.getFirst().split(", ", -1)) {
                 rules.put((program.getFirst() + " " + name).strip(), rule);
             }
@@ -72,13 +82,14 @@ record CommandRule(
         }
     }
 
-    private static CommandRule of(String operands, String flags, String traits) {
+    private static CommandRule of(EffectRule effect, String operands, String flags, String traits) {
         var cells = new TreeMap<String, Cell>();
         for (var flag : words(flags).toList()) {
             var parts = flag.split(":", -1);
             cells.put(parts[0], new Cell(parts.length == 1 ? "word" : parts[1]));
         }
         return new CommandRule(
+                effect,
                 !operands.equals("no"),
                 words(operands.replace("...", "")).map(Cell::new).toList(),
                 operands.endsWith("..."),
@@ -90,7 +101,7 @@ record CommandRule(
         return Stream.of(text.split(" ", -1)).filter(it -> !it.isEmpty());
     }
 
-    private static String toConstant(String word) {
+    static String toConstant(String word) {
         return word.toUpperCase(Locale.ROOT).replace('-', '_');
     }
 

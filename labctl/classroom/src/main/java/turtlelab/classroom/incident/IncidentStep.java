@@ -4,7 +4,10 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
+import turtlelab.classroom.command.CommandEffect;
+import turtlelab.classroom.command.ParsedCommand;
 
 /**
  * A command of the participant, timed in milliseconds since the start.
@@ -22,18 +25,6 @@ public record IncidentStep(
     private static final int USAGE_ERROR = 1;
     private static final int REFUSED = 2;
     private static final Pattern LAB_OPTION = Pattern.compile("--(lab|seat|driver|engine)[= ]\\S+ ?");
-    private static final Pattern READ_ONLY_FLAG = Pattern.compile("-h|--help|--dry-run|--show");
-    private static final Pattern MUTATING = Pattern.compile(
-            "(up|down|start|stop|restart|kill|pause|resume|add|replace|join|fault (add|heal|script)|certs"
-                    + " (create|renew|revoke|invalidate|spoil))( .*)?",
-            Pattern.DOTALL);
-    private static final String WRITES =
-            "put|del|txn|compaction|defrag|move-leader|make-mirror|set|setdir|mk|mkdir|rm|rmdir"
-                    + "|update|updatedir|member (?:add|remove|update|promote)|alarm disarm"
-                    + "|snapshot restore|lease (?:grant|revoke)";
-
-    /** Matches the first etcdctl subcommand in a line; later arguments may be arbitrary keys. */
-    private static final Pattern CLIENT_COMMAND = Pattern.compile("(?<!\\S)(?:get|ls|watch|(" + WRITES + "))(?!\\S)");
 
     public IncidentStep {
         words = List.copyOf(words);
@@ -49,30 +40,30 @@ public record IncidentStep(
         return new IncidentStep(at, List.of("ctl", verb), 0, node);
     }
 
-    /** Whether it may have changed something; read-only and refused commands are free. */
+    /** Whether it may have changed something. Reads are free, and so is a command that was refused or mistyped. */
     public boolean changes() {
-        return exit != USAGE_ERROR && exit != REFUSED && asksForAChange();
+        var command = command();
+        return command.effect().isChange() && exit != USAGE_ERROR && exit != REFUSED && !command.isUsageError(exit);
     }
 
-    private boolean asksForAChange() {
-        var line = line();
-        if (words.stream().anyMatch(READ_ONLY_FLAG.asMatchPredicate())) {
-            return false;
+    private ParsedCommand command() {
+        if (!servedBy.isEmpty()) { // the verb of a served request is stored as one word
+            return new ParsedCommand("v3 " + words.getLast(), Map.of(), List.of());
         }
-        if (line.startsWith("ctl ") || (line.startsWith("exec ") && line.contains("etcdctl"))) {
-            var verb = CLIENT_COMMAND.matcher(line);
-            return verb.find() && verb.group(1) != null;
-        }
-        return MUTATING.matcher(line).matches();
+        return ParsedCommand.ofRecorded(words).unwrapExec();
     }
 
     /** Whether one of the earlier steps has healed the same fault, and none has injected a fault since. */
     boolean repeatsHeal(List<IncidentStep> earlier) {
         var line = line();
-        return line.startsWith("fault heal")
+        return isHeal()
                 && earlier.reversed().stream()
-                        .takeWhile(it -> !it.line().matches("(?s)fault (add|script).*"))
+                        .takeWhile(it -> it.isHeal() || it.command().effect() != CommandEffect.CHANGES_FAULTS)
                         .anyMatch(it -> it.exit == 0 && it.line().equals(line));
+    }
+
+    private boolean isHeal() {
+        return command().name().equals("labctl fault heal");
     }
 
     /** Whether it overrides a guard. */
@@ -82,12 +73,12 @@ public record IncidentStep(
 
     /** Whether it reveals this symptom. */
     public boolean reveals(Incident.Symptom symptom) {
-        return !asksForAChange() && line().contains(symptom.key());
+        return !command().effect().isChange() && line().contains(symptom.key());
     }
 
-    /** Whether it is about the game, and not about the cluster. */
-    public boolean asksThePager() {
-        return line().matches("(?s)(incident|lesson|room|completion)( .*)?");
+    /** Whether it concerns the exercise or labctl itself, and not the cluster. */
+    public boolean isMeta() {
+        return command().effect() == CommandEffect.META;
     }
 
     private String line() {

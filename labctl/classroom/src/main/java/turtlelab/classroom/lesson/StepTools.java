@@ -1,9 +1,11 @@
 package turtlelab.classroom.lesson;
 
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import turtlelab.classroom.command.CommandTrait;
+import turtlelab.classroom.command.ParsedCommand;
 import turtlelab.classroom.lesson.check.CheckKeyword;
 
 /** The groups of the page's controls that a step needs, judged by its own commands. */
@@ -11,29 +13,17 @@ public final class StepTools {
     /** A goal without commands must not give away which moves it takes. */
     private static final Set<String> RAFT_MOVES = Set.of("messages", "timeout", "process", "client");
 
-    private static final Map<String, String> BY_COMMAND = Map.of(
-            "process", "(start|stop|kill|restart|up)( .*)?",
-            "fault", "(fault|pause|resume) .*",
-            "members", "(add|replace|join|(etcd)?ctl .*(member (add|remove)|move-leader)).*",
-            "client", "(etcd)?ctl (.* )?(put|get|del) .*",
-            "messages", "time (deliver|drop).*",
-            "timeout", "time timeout .*",
-            "advance", "time next",
-            "speed", "time (normal|0\\.0?1x|manual)",
-            "graphs", ".*(disk-slow|defrag|compact).*");
-
     private StepTools() {}
 
     public static List<String> of(Lesson lesson, int number) {
         var step = lesson.step(number);
         var tools = new TreeSet<String>();
         for (var line : step.lines(LessonStep.Variant.SOLVE)) {
-            var command = String.join(" ", argsOf(line));
-            BY_COMMAND.forEach((tool, pattern) -> {
-                if (command.matches(pattern)) {
-                    tools.add(tool);
-                }
-            });
+            var command = ParsedCommand.ofRecorded(argsOf(line));
+            toolOf(command).ifPresent(tools::add);
+            if (command.has(CommandTrait.SHOWS_IN_GRAPHS) || command.operands().contains("disk-slow")) {
+                tools.add("graphs");
+            }
         }
         if (step.clauses().anyMatch(it -> it.get(CheckKeyword.METRIC).isPresent())) {
             tools.add("graphs");
@@ -53,6 +43,24 @@ public final class StepTools {
             tools.addAll(List.of("process", "fault", "members", "client"));
         }
         return List.copyOf(tools);
+    }
+
+    private static Optional<String> toolOf(ParsedCommand command) {
+        return switch (command.effect()) {
+            case CHANGES_PROCESSES -> Optional.of("process");
+            case CHANGES_FAULTS -> Optional.of("fault");
+            case CHANGES_MEMBERS -> Optional.of("members");
+            case READS_KEYS, WRITES_KEYS -> Optional.of("client");
+            case MOVES_TIME ->
+                Optional.of(
+                        switch (command.operands().getFirst()) {
+                            case "deliver", "drop" -> "messages";
+                            case "timeout" -> "timeout";
+                            case "next" -> "advance";
+                            default -> "speed";
+                        });
+            case NONE, META, OBSERVES, QUERIES, ADMINISTERS, CHANGES_SETUP, RUNS_WORKLOAD -> Optional.empty();
+        };
     }
 
     private static List<String> argsOf(LessonLine line) {

@@ -113,14 +113,14 @@ record ManualStepper(
     private void record(Move.Kind kind, MessageEvent message) throws IOException {
         if (moves.isEnabled()) {
             var held = control.state().held();
-            moves.add(kind, Move.identify(message, held), summarize(), message.number(), held);
+            moves.add(kind, Move.identify(message, held), "", summarize(), message.number(), held);
         }
     }
 
     /** Notes a move that is about to be made, if the lab logs its moves. */
-    void record(Move.Kind kind, List<String> words) throws IOException {
+    void record(Move.Kind kind, List<String> words, String input) throws IOException {
         if (moves.isEnabled()) {
-            moves.add(kind, words, summarize(), 0, control.state().held());
+            moves.add(kind, words, input, summarize(), 0, control.state().held());
         }
     }
 
@@ -145,7 +145,7 @@ record ManualStepper(
         var happened = new ArrayList<String>();
         for (var node : nodes) {
             var before = inspector.poll();
-            record(Move.Kind.TIMEOUT, List.of(node));
+            record(Move.Kind.TIMEOUT, List.of(node), "");
             inspector.advanceLeaderlessTimers();
             if (!inspector.expireTimer(node)) {
                 throw silent(node);

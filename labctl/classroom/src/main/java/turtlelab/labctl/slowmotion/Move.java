@@ -1,12 +1,15 @@
 package turtlelab.labctl.slowmotion;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import turtlelab.classroom.command.CommandTrait;
+import turtlelab.classroom.command.ParsedCommand;
 import turtlelab.common.labclock.MessageKinds;
 import turtlelab.labctl.fault.relay.MessageEvent;
 
@@ -19,6 +22,7 @@ import turtlelab.labctl.fault.relay.MessageEvent;
  * @param continues whether the same command has also made the move before it
  * @param message the number that a delivered or dropped message has in this run; otherwise 0
  * @param held the sender, receiver and kind of each message that was held just before it, the oldest first
+ * @param input what a request has read from its standard input
  */
 public record Move(
         Kind kind,
@@ -26,16 +30,43 @@ public record Move(
         Map<String, NodeSummary> before,
         boolean continues,
         long message,
-        @JsonSetter(nulls = Nulls.AS_EMPTY) List<List<String>> held) {
+        @JsonSetter(nulls = Nulls.AS_EMPTY) List<List<String>> held,
+
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+        String input) {
+    /** What a repeated command answers when it is asked for a new password, and to confirm it. */
+    private static final String SUBSTITUTE_PASSWORD = "password\npassword\n";
 
     /** Creates a move that concerns no message. */
     public Move(Kind kind, List<String> words, Map<String, NodeSummary> before, boolean continues) {
-        this(kind, words, before, continues, 0, List.of());
+        this(kind, words, before, continues, 0, List.of(), "");
     }
 
     /** Returns this move for a run in which its message has another number. */
     public Move withMessage(long number) {
-        return new Move(kind, words, before, continues, number, held);
+        return new Move(kind, words, before, continues, number, held, input);
+    }
+
+    /** The kind of move that this command is. It is none if it can change neither a node nor the held messages. */
+    public static Optional<Kind> kindOf(ParsedCommand command) {
+        return switch (command.effect()) {
+            case READS_KEYS, QUERIES, WRITES_KEYS, ADMINISTERS, CHANGES_MEMBERS -> Optional.of(Kind.REQUEST);
+            case CHANGES_PROCESSES, CHANGES_FAULTS, CHANGES_SETUP -> Optional.of(Kind.COMMAND);
+            // `labctl time` records a move for each message, and a workload cannot be repeated.
+            case NONE, META, OBSERVES, MOVES_TIME, RUNS_WORKLOAD -> Optional.empty();
+        };
+    }
+
+    /** The standard input with which its command is repeated. Passwords are not stored, so a user gets another one. */
+    public String inputToRepeat() {
+        return ParsedCommand.ofRecorded(words).has(CommandTrait.ASKS_PASSWORD) ? SUBSTITUTE_PASSWORD : input;
+    }
+
+    /** Whether it has read its input from a terminal, so that it cannot be repeated. */
+    public boolean lacksInput() {
+        return kind == Kind.REQUEST
+                && input.isEmpty()
+                && ParsedCommand.ofRecorded(words).readsInput();
     }
 
     /** Whether the participant has made it, and it is no mere marker. */
@@ -100,13 +131,14 @@ public record Move(
         };
     }
 
-    /** Its words, of which a request keeps only its verb and key. */
+    /** Its words, of which a request keeps only its verb and its first operand, such as the key. */
     public List<String> subject() {
-        return kind == Kind.REQUEST
-                ? words.stream()
-                        .dropWhile(it -> !it.matches("get|put|del"))
-                        .limit(2)
-                        .toList()
-                : words;
+        if (kind != Kind.REQUEST) {
+            return words;
+        }
+        var command = ParsedCommand.ofRecorded(words);
+        return Stream.concat(
+                        Stream.of(command.verb()), command.operands().stream().limit(1))
+                .toList();
     }
 }

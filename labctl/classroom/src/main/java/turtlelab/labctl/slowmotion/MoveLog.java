@@ -57,12 +57,20 @@ public final class MoveLog {
         return Files.exists(file);
     }
 
-    void add(Move.Kind kind, List<String> words, Map<String, NodeSummary> before, long message, List<MessageEvent> held)
+    void add(
+            Move.Kind kind,
+            List<String> words,
+            String input,
+            Map<String, NodeSummary> before,
+            long message,
+            List<MessageEvent> held)
             throws IOException {
         if (!isFull()) {
             var names = held.stream().map(Move::name).toList();
             Files.writeString(
-                    file, toLine(new Move(kind, words, before, hasAdded, message, names)), StandardOpenOption.APPEND);
+                    file,
+                    toLine(new Move(kind, words, before, hasAdded, message, names, input)),
+                    StandardOpenOption.APPEND);
             hasAdded = true;
         }
     }

@@ -82,7 +82,7 @@ public record TimeController(LiveLab lab, boolean isVisible) {
             throw refusal(obstacle.get());
         }
         if (clockSpeed != ClockSpeed.HAND) {
-            recordMove(Move.Kind.RESUME, List.of());
+            recordMove(Move.Kind.RESUME, List.of(), "");
         }
         call(control -> {
             control.set(clockSpeed, clockSpeed == ClockSpeed.FULL ? Duration.ZERO : maxMessageDelay());
@@ -105,7 +105,7 @@ public record TimeController(LiveLab lab, boolean isVisible) {
         if (lab.faultDaemon().pace() == ClockSpeed.FULL) {
             throw refusal("time runs at normal speed: run `labctl time manual` or `labctl time 0.1x`");
         }
-        recordMove(Move.Kind.NEXT, List.of());
+        recordMove(Move.Kind.NEXT, List.of(), "");
         return call(control -> {
             try (var inspector = ClusterInspector.of(lab)) {
                 return List.of(new FastForward(control, inspector::poll, lab.time()).run());
@@ -140,10 +140,10 @@ public record TimeController(LiveLab lab, boolean isVisible) {
     }
 
     /** Notes a move that is about to be made, if the lab logs its moves. */
-    public void recordMove(Move.Kind kind, List<String> words) throws InterruptedException {
+    public void recordMove(Move.Kind kind, List<String> words, String input) throws InterruptedException {
         if (new MoveLog(lab.folder().moves()).isEnabled()) {
             var _ = step(it -> {
-                it.record(kind, words);
+                it.record(kind, words, input);
                 return words;
             });
         }

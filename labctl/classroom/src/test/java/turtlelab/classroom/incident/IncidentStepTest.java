@@ -12,7 +12,13 @@ class IncidentStepTest {
     @ValueSource(
             strings = {
                 "restart",
-                "--lab /tmp/x replace turtle3",
+                "--lab=/tmp/x replace turtle3",
+                "remove turtle3",
+                "config turtle1 --reset",
+                "ctl user add root",
+                "ctl role add root",
+                "ctl user grant-role root root",
+                "ctl auth enable",
                 "fault heal delay turtle1",
                 "certs renew",
                 "ctl --endpoints http://a:2379 put get 1",
@@ -32,6 +38,9 @@ class IncidentStepTest {
                 "certs show",
                 "what-if kill turtle1",
                 "ctl get put",
+                "config turtle1",
+                "ctl user list",
+                "ctl put a b --no-such-flag",
                 "ctl member list",
                 "ctl alarm list",
                 "replace --help",
@@ -54,11 +63,23 @@ class IncidentStepTest {
     void forceIsKnownAsAFlagAndAsASettingButNotAsAKey() {
         assertThat(IncidentFixtures.step(0, "fault add kill all --force").forces())
                 .isTrue();
-        assertThat(IncidentFixtures.step(0, "ctl member add n4 --force=true").forces())
+        assertThat(IncidentFixtures.step(0, "ctl member add n4 --force").forces())
                 .isTrue();
         assertThat(IncidentFixtures.step(0, "restart --set turtle1:force-new-cluster=true")
                         .forces())
                 .isTrue();
         assertThat(IncidentFixtures.step(0, "ctl put force 1").forces()).isFalse();
+    }
+
+    @Test
+    void aCommandThatTheClientHasRejectedIsNoStep() {
+        assertThat(new IncidentStep(0, List.of("ctl", "move-leader", "turtle1"), 128).changes())
+                .isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"put", "member add", "alarm disarm", "auth enable"})
+    void aRequestOfAnotherClientIsAStep(String verb) {
+        assertThat(IncidentStep.served(0, verb, "turtle1").changes()).isTrue();
     }
 }

@@ -3,6 +3,7 @@ package turtlelab.classroom.lesson.check;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import turtlelab.classroom.command.RequestType;
 import turtlelab.common.labclock.MessageKinds;
 
 /** The syntax of a check keyword's value. */
@@ -28,8 +29,8 @@ enum ClauseSyntax {
     PRICE("stale|current", "`stale` or `current`"),
     REVISION("[1-9][0-9]{0,17}", "a revision, such as 5"),
     REQUEST(
-            "write|" + String.join("|", ServedRequest.METHODS.keySet()),
-            "one of write, " + String.join(", ", new TreeSet<>(ServedRequest.METHODS.keySet()))),
+            "write|" + String.join("|", RequestType.listVerbs()),
+            "one of write, " + String.join(", ", new TreeSet<>(RequestType.listVerbs()))),
     TIME("paused|running", "`paused` or `running`"),
     ROLE(
             "(not )?(follower|pre-candidate|candidate|leader|learner)",

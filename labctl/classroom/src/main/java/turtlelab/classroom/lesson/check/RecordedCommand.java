@@ -3,8 +3,8 @@ package turtlelab.classroom.lesson.check;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.regex.Pattern;
+import turtlelab.classroom.command.CommandEffect;
+import turtlelab.classroom.command.ParsedCommand;
 
 /**
  * A command that the participant ran.
@@ -18,15 +18,6 @@ public record RecordedCommand(List<String> words, int exit, String said, String 
     public static final RecordedCommand NONE = new RecordedCommand(List.of(), 0, "", "");
 
     private static final List<String> ANSWER = List.of("lesson", "answer");
-    private static final Set<String> WRITES = Set.of("put", "set", "mk", "del", "rm", "txn");
-    private static final Pattern USAGE_ERROR = Pattern.compile("unknown flag|command needs|Usage:");
-
-    /** Returns the arguments before the first that could be an arbitrary key. */
-    public static List<String> beforeKeys(List<String> words) {
-        return words.stream()
-                .takeWhile(it -> !it.equals("get") && !WRITES.contains(it))
-                .toList();
-    }
 
     /** Whether it contains these arguments, in this order. */
     boolean has(String wanted) {
@@ -43,8 +34,8 @@ public record RecordedCommand(List<String> words, int exit, String said, String 
 
     /** Whether it sent a write; a usage error sends nothing. */
     boolean isWrite() {
-        return WRITES.stream().anyMatch(verb -> has("ctl " + verb))
-                && !USAGE_ERROR.matcher(said).find();
+        var command = ParsedCommand.ofRecorded(words);
+        return command.effect() == CommandEffect.WRITES_KEYS && !command.isUsageError(exit);
     }
 
     /** Returns the output as one line, since wrapping depends on the terminal width. */

@@ -4,10 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import turtlelab.classroom.command.RequestType;
 
 /**
  * A v3 request that a node has served, for any client.
@@ -17,20 +18,6 @@ import java.util.stream.Stream;
  * @param content a key-value request in protobuf text, without values
  */
 public record ServedRequest(String node, String method, boolean ok, String content) {
-    /** The gRPC methods, by the names that lessons use. */
-    static final Map<String, String> METHODS = Map.ofEntries(
-            Map.entry("get", "Range"),
-            Map.entry("put", "Put"),
-            Map.entry("del", "DeleteRange"),
-            Map.entry("txn", "Txn"),
-            Map.entry("compaction", "Compact"),
-            Map.entry("defrag", "Defragment"),
-            Map.entry("move-leader", "MoveLeader"),
-            Map.entry("lease grant", "LeaseGrant"),
-            Map.entry("lease revoke", "LeaseRevoke"),
-            Map.entry("member add", "MemberAdd"),
-            Map.entry("member remove", "MemberRemove"),
-            Map.entry("member promote", "MemberPromote"));
 
     private static final String QUOTED = "\"((?:[^\"\\\\]++|\\\\.)*+)\"";
     private static final Pattern RANGE =
@@ -57,7 +44,7 @@ public record ServedRequest(String node, String method, boolean ok, String conte
 
     /** Whether it is of this kind. A transaction also counts as the operations in it. */
     boolean is(String kind) {
-        return method.equals(METHODS.get(kind))
+        return RequestType.methodOf(kind).equals(Optional.of(method))
                 || switch (kind) {
                     case "write" -> is("put") || is("del");
                     case "put" -> content.contains("request_put:<");

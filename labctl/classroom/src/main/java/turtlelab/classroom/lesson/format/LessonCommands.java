@@ -48,14 +48,9 @@ public final class LessonCommands {
         }
     }
 
-    /** The parser gets a sample for each placeholder. 1 is valid as a number, an ID and a text. */
     private static boolean checkWithSyntax(List<String> args) {
         boolean isEndless = check(args);
-        var sample = args.stream()
-                .map(it -> it.replace("{engine}", "etcd"))
-                .map(it -> it.replaceAll("\\{[a-z][a-z0-9.-]*}", "1"))
-                .toList();
-        var _ = ParsedCommand.parse(sample, Map.of());
+        var _ = ParsedCommand.parse(ParsedCommand.fillPlaceholders(args), Map.of());
         return isEndless;
     }
 

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import turtlelab.classroom.command.RequestType;
 import turtlelab.labctl.teach.RpcCounters;
 
 /** A detector of the mutating requests that one node serves, from any client. Not thread-safe. */
@@ -14,21 +15,8 @@ final class ChangeDetector {
     private static final int MAX_PER_METHOD = 100;
     private static final String ALARM = "Alarm";
 
-    /**
-     * Methods and their etcdctl subcommands, in the order of a typical repair. Txn is the shop's.
-     */
-    private static final List<Map.Entry<String, String>> VERBS = List.of(
-            Map.entry("Put", "put"),
-            Map.entry("DeleteRange", "del"),
-            Map.entry("LeaseGrant", "lease grant"),
-            Map.entry("LeaseRevoke", "lease revoke"),
-            Map.entry("Compact", "compaction"),
-            Map.entry("Defragment", "defrag"),
-            Map.entry("MoveLeader", "move-leader"),
-            Map.entry("MemberRemove", "member remove"),
-            Map.entry("MemberAdd", "member add"),
-            Map.entry("MemberUpdate", "member update"),
-            Map.entry("MemberPromote", "member promote"));
+    /** The canary writes the shop's orders with transactions, so these are not the participant's. */
+    private static final String TXN = "Txn";
 
     private final String node;
     private final Predicate<String> hasDisarmed;
@@ -67,9 +55,11 @@ final class ChangeDetector {
 
     private List<String> verbs(Map<String, Long> counts) {
         var verbs = new ArrayList<String>();
-        for (var verb : VERBS) {
-            int count = Math.clamp(counts.getOrDefault(verb.getKey(), 0L), 0, MAX_PER_METHOD);
-            verbs.addAll(Collections.nCopies(count, verb.getValue()));
+        for (var type : RequestType.ALL) {
+            if (type.effect().isChange() && !type.method().equals(TXN)) {
+                int count = Math.clamp(counts.getOrDefault(type.method(), 0L), 0, MAX_PER_METHOD);
+                verbs.addAll(Collections.nCopies(count, type.verb()));
+            }
         }
         if (counts.getOrDefault(ALARM, 0L) > 0 && hasDisarmed.test(node)) {
             verbs.add("alarm disarm");

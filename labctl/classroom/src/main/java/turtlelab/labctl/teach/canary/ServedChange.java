@@ -1,6 +1,7 @@
 package turtlelab.labctl.teach.canary;
 
-import java.util.List;
+import turtlelab.classroom.command.ParsedCommand;
+import turtlelab.classroom.command.RequestType;
 import turtlelab.labctl.lab.CommandLog;
 
 /**
@@ -9,22 +10,18 @@ import turtlelab.labctl.lab.CommandLog;
  * @param verb the etcdctl subcommand that sends such a request
  */
 public record ServedChange(long from, long to, String node, String verb) {
-    private static final List<String> MEMBERSHIP_COMMANDS = List.of("add", "replace", "join", "heal", "remove-member");
 
     /** Whether this labctl command may have sent it, and is therefore counted in its place. */
     public boolean isExplainedBy(CommandLog.Entry command) {
         if (command.at() > to || command.at() + command.millis() < from) {
             return false;
         }
-        var words = command.words();
-        if (words.containsAll(List.of(verb.split(" ", -1)))) {
+        var parsed = ParsedCommand.ofRecorded(command.words()).unwrapExec();
+        if (parsed.name().equals("v3 " + verb)) {
             return true;
         }
-        if (words.contains("ctl") || words.contains("wipe")) {
-            return false;
-        }
-        return words.contains("bench")
-                || words.contains("check")
-                || (verb.startsWith("member ") && MEMBERSHIP_COMMANDS.stream().anyMatch(words::contains));
+        // After a wipe, the participant replaces the member by hand, and those requests count.
+        return !parsed.operands().contains("wipe")
+                && RequestType.methodOf(verb).filter(parsed::mayCall).isPresent();
     }
 }

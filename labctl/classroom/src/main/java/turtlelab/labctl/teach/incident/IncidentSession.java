@@ -75,7 +75,7 @@ public final class IncidentSession {
                         .map(it -> IncidentStep.served(it.to() - attempt.began(), it.verb(), it.node()));
         var steps = Stream.concat(typed, served)
                 .sorted(Comparator.comparingLong(IncidentStep::at))
-                .filter(it -> it.at() >= 0 && !it.asksThePager())
+                .filter(it -> it.at() >= 0 && !it.isMeta())
                 .limit(MAX_STEPS)
                 .toList();
         var outages = Outage.between(acknowledged, Math.min(millis, MAX_DURATION.toMillis()));

@@ -1,13 +1,18 @@
 package turtlelab.labctl.teach.lesson;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Supplier;
+import turtlelab.classroom.command.CommandEffect;
+import turtlelab.classroom.command.CommandTrait;
+import turtlelab.classroom.command.ParsedCommand;
 import turtlelab.classroom.lesson.Lesson;
 import turtlelab.classroom.lesson.check.LessonObservation;
 import turtlelab.classroom.lesson.check.ObservedLab;
@@ -31,15 +36,10 @@ public final class CommandCapture {
     /** Set for nested commands, which the participant did not type. */
     static final String NESTED = "LABCTL_WITNESSED";
 
-    private static final Set<String> IGNORED = Set.of("lesson", "view", "room", "help");
-
-    /** They hand the terminal to another program, or ask for passwords. */
-    private static final Set<String> INTERACTIVE =
-            Set.of("exec", "lock", "watch", "exec-watch", "user", "auth", "snapshot");
-
     private final LabFolder folder;
     private final ProgressStore store;
     private final List<String> args;
+    private final ParsedCommand command;
     private final Map<String, String> environment;
     private final OutputTee tee = new OutputTee();
     private final boolean wasForeign;
@@ -49,6 +49,7 @@ public final class CommandCapture {
         this.folder = folder;
         this.store = new ProgressStore(folder);
         this.args = args;
+        this.command = ParsedCommand.ofRecorded(args);
         this.environment = environment;
         this.wasForeign =
                 folder.isRecorded() && folder.saved(LessonChecker.OWNER_KEY).isEmpty();
@@ -56,11 +57,13 @@ public final class CommandCapture {
 
     /** Whether an active lesson needs this command captured. */
     public static boolean isWanted(LabFolder folder, List<String> args, Map<String, String> environment) {
-        return new CommandLog(folder, READER).isEnabled()
-                && !environment.containsKey(NESTED)
-                && !IGNORED.contains(args.getFirst())
-                && Collections.disjoint(args, List.of("-h", "--help"))
-                && !LessonServices.isService(args);
+        if (!new CommandLog(folder, READER).isEnabled() || environment.containsKey(NESTED)) {
+            return false;
+        }
+        var command = ParsedCommand.ofRecorded(args);
+        boolean isGraded =
+                command.effect() != CommandEffect.META || (command.has(CommandTrait.GRADED) && !command.isOn("help"));
+        return isGraded && !LessonServices.isService(args);
     }
 
     /** The environment for the command. */
@@ -71,15 +74,23 @@ public final class CommandCapture {
     }
 
     /** Prepares the lesson for the command, and returns the streams for it. */
-    public StdStreams begin(StdStreams streams, Supplier<Optional<LiveLab>> lab) {
+    public StdStreams begin(StdStreams given, Supplier<Optional<LiveLab>> lab) {
+        var streams = given;
         try {
             var progress = store.progress().filter(it -> it.hasBegun() && !it.isFinished());
             if (progress.isPresent()) {
                 new ObservationRecorder(store, lab, store.draft().parse()).flush();
             }
             if (new MoveLog(folder.moves()).isEnabled()) {
+                var input = "";
+                if (command.readsInput() && !isTerminal(given)) { // an undo needs the input to repeat the command
+                    var bytes = given.in().readAllBytes();
+                    input = new String(bytes, UTF_8);
+                    streams = new StdStreams(
+                            new ByteArrayInputStream(bytes), given.out(), given.err(), given.isErrSeparate());
+                }
                 new MoveRecorder(lab.get().orElseThrow())
-                        .record(args, environment.getOrDefault("ETCDCTL_ENDPOINTS", ""));
+                        .record(args, input, environment.getOrDefault("ETCDCTL_ENDPOINTS", ""));
             }
             if (progress.isPresent() && LessonServices.mayBeNeededBy(args.getFirst())) {
                 new LessonServices(folder)
@@ -87,24 +98,32 @@ public final class CommandCapture {
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
-        } catch (InvalidLessonException | LabException | UncheckedIOException _) {
+        } catch (InvalidLessonException | LabException | UncheckedIOException | IOException _) {
             return streams; // the next check hits the same error and reports it
         }
-        return Collections.disjoint(RecordedCommand.beforeKeys(args), INTERACTIVE) ? streams.wrap(tee::wrap) : streams;
+        boolean needsOwnStreams = command.has(CommandTrait.TAKES_TERMINAL) || command.has(CommandTrait.ASKS_PASSWORD);
+        return needsOwnStreams ? streams : streams.wrap(tee::wrap);
+    }
+
+    /** Whether a person types the input, who must see the command's prompts first. */
+    @SuppressWarnings("SystemConsoleNull") // a process without a terminal has no console
+    private static boolean isTerminal(StdStreams streams) {
+        var console = System.console();
+        return streams.in().equals(System.in) && console != null && console.isTerminal();
     }
 
     /** Records the finished command. A failure here does not change its exit code. */
     public void end(int exit, Supplier<Optional<LiveLab>> lab) {
         try {
-            if (args.getFirst().matches("start|restart|up|fault")) {
+            if (command.has(CommandTrait.STARTS_NODES) || command.effect() == CommandEffect.CHANGES_FAULTS) {
                 lab.get().map(RuleSwitch::new).ifPresent(RuleSwitch::restore);
             }
             var runs = store.progress().filter(it -> !it.isFinished());
             // A setup takes dozens of steps in time, and nothing grades them.
-            if (runs.isPresent() && (runs.get().hasBegun() || !args.getFirst().equals("time"))) {
+            if (runs.isPresent() && (runs.get().hasBegun() || !command.name().equals("labctl time"))) {
                 record(store.draft().parse(), exit, lab);
             }
-            if (args.contains("down") && !folder.isRecorded()) {
+            if (command.name().equals("labctl down") && !folder.isRecorded()) {
                 new LessonServices(folder).stop();
                 if (runs.isEmpty()) {
                     new CommandLog(folder, READER).disable();

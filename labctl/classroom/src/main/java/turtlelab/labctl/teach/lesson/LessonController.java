@@ -135,7 +135,7 @@ public final class LessonController {
     private List<Move> readMoves() throws InterruptedException {
         var lab = host.existingLab().filter(it -> it.faultDaemon().isRunning());
         if (lab.isPresent()) {
-            new TimeController(lab.get()).recordMove(Move.Kind.END, List.of());
+            new TimeController(lab.get()).recordMove(Move.Kind.END, List.of(), "");
         }
         return new MoveLog(host.folder().moves())
                 .read().stream().filter(it -> it.kind() != Move.Kind.STEP).toList();

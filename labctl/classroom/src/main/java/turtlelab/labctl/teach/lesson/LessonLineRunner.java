@@ -83,7 +83,7 @@ record LessonLineRunner(
                 }
                 var lab = host.existingLab();
                 if (lab.isPresent()) {
-                    new MoveRecorder(lab.get()).record(run.args(), "");
+                    new MoveRecorder(lab.get()).record(run.args(), run.input(), "");
                 }
                 print("$ " + typed(run) + " &");
                 print("[%d] runs in the background; later commands show its output."

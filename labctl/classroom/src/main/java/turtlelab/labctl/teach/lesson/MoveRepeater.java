@@ -120,7 +120,8 @@ record MoveRepeater(LiveLab lab, LessonLineRunner runner, LessonProgress progres
         var clients = new BackgroundClients(runner.checker().store());
         var earlier = clients.listPids(); // they may exit meanwhile
         var before = List.of(time.held(), time.summarize());
-        var problem = runner.execute(new LessonLine.Background(new LessonLine.Run(move.words(), false, "")), progress);
+        var problem = runner.execute(
+                new LessonLine.Background(new LessonLine.Run(move.words(), false, move.inputToRepeat())), progress);
         var deadline = Deadline.in(CLIENT_TIMEOUT, lab.time());
         while (problem.isEmpty()
                 && !earlier.containsAll(clients.listPids())

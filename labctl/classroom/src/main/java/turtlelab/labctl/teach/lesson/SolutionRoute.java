@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import turtlelab.classroom.command.ParsedCommand;
 import turtlelab.classroom.lesson.LessonLine;
 import turtlelab.labctl.slowmotion.MessageSelector;
 import turtlelab.labctl.slowmotion.Move;
@@ -92,7 +93,7 @@ record SolutionRoute(List<Leg> legs) {
 
     private static List<? extends Leg> parse(List<String> args) {
         if (!args.getFirst().equals("time") || args.size() == 1) {
-            return MoveRecorder.kindOf(args).map(it -> single(it, args)).stream()
+            return Move.kindOf(ParsedCommand.ofRecorded(args)).map(it -> single(it, args)).stream()
                     .toList();
         }
         return switch (args.get(1)) {

@@ -30,7 +30,7 @@ class MoveHistoryTest {
             step("time deliver --kind pre-vote --all", "time deliver --kind=pre-vote-granted --all");
 
     private static Move move(Move.Kind kind, List<String> message, List<List<String>> held) {
-        return new Move(kind, Stream.concat(message.stream(), Stream.of("0")).toList(), Map.of(), false, 7, held);
+        return new Move(kind, Stream.concat(message.stream(), Stream.of("0")).toList(), Map.of(), false, 7, held, "");
     }
 
     private static LessonStep step(String... solution) {
