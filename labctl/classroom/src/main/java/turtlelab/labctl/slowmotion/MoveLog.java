@@ -1,18 +1,13 @@
 package turtlelab.labctl.slowmotion;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import turtlelab.common.text.AtomicFile;
 import turtlelab.labctl.fault.relay.MessageEvent;
-import turtlelab.labctl.lab.SharedFile;
+import turtlelab.labctl.lab.AppendOnlyFile;
 
 /**
  * The moves in a paused lesson's lab, one JSON line each. Without its file nothing is logged. The moves that one
@@ -21,11 +16,11 @@ import turtlelab.labctl.lab.SharedFile;
 public final class MoveLog {
     private static final long MAX_BYTES = 2 << 20;
 
-    private final Path file;
+    private final AppendOnlyFile file;
     private boolean hasAdded;
 
     public MoveLog(Path file) {
-        this.file = file;
+        this.file = new AppendOnlyFile(file, MAX_BYTES);
     }
 
     /** Loaded only in a lab that logs its moves. */
@@ -36,25 +31,26 @@ public final class MoveLog {
     }
 
     public void enable() {
-        AtomicFile.writePrivately(file, "");
+        write(List.of());
     }
 
     /** Replaces the logged moves. */
     public void write(List<Move> moves) {
-        AtomicFile.writePrivately(file, moves.stream().map(MoveLog::toLine).collect(Collectors.joining()));
+        AtomicFile.writePrivately(
+                file.path(), moves.stream().map(it -> toLine(it) + "\n").collect(Collectors.joining()));
     }
 
     private static String toLine(Move move) {
-        return Mapper.JSON.valueToTree(move) + "\n";
+        return Mapper.JSON.valueToTree(move).toString();
     }
 
     /** Whether later moves may be missing. */
     public boolean isFull() {
-        return file.toFile().length() >= MAX_BYTES;
+        return file.isFull();
     }
 
     public boolean isEnabled() {
-        return Files.exists(file);
+        return file.exists();
     }
 
     void add(
@@ -63,28 +59,14 @@ public final class MoveLog {
             String input,
             Map<String, NodeSummary> before,
             long message,
-            List<MessageEvent> held)
-            throws IOException {
-        if (!isFull()) {
-            var names = held.stream().map(Move::name).toList();
-            Files.writeString(
-                    file,
-                    toLine(new Move(kind, words, before, hasAdded, message, names, input)),
-                    StandardOpenOption.APPEND);
-            hasAdded = true;
-        }
+            List<MessageEvent> held) {
+        var names = held.stream().map(Move::name).toList();
+        file.appendIfPresent(toLine(new Move(kind, words, before, hasAdded, message, names, input)));
+        hasAdded = true;
     }
 
-    /** The moves in their order; a line that a killed command left incomplete ends them. */
+    /** The moves in their order. A move is logged before it is made, so one whose line is torn was never made. */
     public List<Move> read() {
-        var moves = new ArrayList<Move>();
-        try {
-            for (var line : SharedFile.read(file).orElse("").lines().toList()) {
-                moves.add(Mapper.JSON.readValue(line, Move.class));
-            }
-            return moves;
-        } catch (JsonProcessingException _) {
-            return moves;
-        }
+        return isEnabled() ? file.readJson(Mapper.JSON, Move.class) : List.of();
     }
 }

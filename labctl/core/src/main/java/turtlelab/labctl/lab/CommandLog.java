@@ -1,18 +1,12 @@
 package turtlelab.labctl.lab;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * A log of the commands that labctl and its etcdctl ran against a lab. Each reader has its own file
@@ -46,13 +40,9 @@ public final class CommandLog {
     /** Appends the entry for all readers; a file that is full or was just removed gets nothing. */
     public static void append(LabFolder folder, Entry entry) {
         try (var readers = Files.list(folderOf(folder))) {
-            var line = Json.MAPPER.writeValueAsString(entry) + "\n";
-            for (var reader : readers.toList()) {
-                if (Files.size(reader) < MAX_BYTES) {
-                    Files.writeString(reader, line, UTF_8, StandardOpenOption.APPEND);
-                }
-            }
-        } catch (IOException _) {
+            var line = Json.MAPPER.writeValueAsString(entry);
+            readers.forEach(it -> new AppendOnlyFile(it, MAX_BYTES).appendIfPresent(line));
+        } catch (IOException | UncheckedIOException _) {
             return; // disabled meanwhile, or disk full: the command is unaffected
         }
     }
@@ -73,13 +63,7 @@ public final class CommandLog {
 
     /** The entries, in order of completion. */
     public List<Entry> entries() {
-        try {
-            return Files.readString(file).lines().flatMap(CommandLog::entry).toList();
-        } catch (NoSuchFileException _) {
-            return List.of();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return new AppendOnlyFile(file).readJson(Json.MAPPER, Entry.class);
     }
 
     /** Deletes the log; the last reader also removes the directory. */
@@ -91,14 +75,6 @@ public final class CommandLog {
             return; // another reader remains
         } catch (IOException e) {
             throw new UncheckedIOException(e);
-        }
-    }
-
-    private static Stream<Entry> entry(String line) {
-        try {
-            return Stream.of(Json.MAPPER.readValue(line, Entry.class));
-        } catch (JsonProcessingException _) {
-            return Stream.empty(); // it is being written
         }
     }
 

@@ -1,37 +1,27 @@
 package turtlelab.labctl.teach.canary;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import turtlelab.labctl.fault.FaultStore;
-import turtlelab.labctl.lab.SharedFile;
+import turtlelab.labctl.lab.AppendOnlyFile;
 
 /** The file of acknowledged orders, one per line. Only one process writes it at a time. */
 public final class OrderLog {
-    private final Path file;
+    private final AppendOnlyFile file;
     private int last = -1;
 
     /** Uses the log in this directory. */
     public OrderLog(Path folder) {
-        file = folder.resolve("orders.txt");
+        file = new AppendOnlyFile(folder.resolve("orders.txt"));
     }
 
     public Path file() {
-        return file;
+        return file.path();
     }
 
     /** All orders, oldest first. */
     public List<ShopOrder> orders() {
-        return SharedFile.read(file)
-                .orElse("")
-                .lines()
-                .flatMap(it -> ShopOrder.parse(it).stream())
-                .toList();
+        return file.read(ShopOrder::parse);
     }
 
     /**
@@ -49,15 +39,7 @@ public final class OrderLog {
         }
         last++;
         long now = FaultStore.now();
-        append(new ShopOrder(last, now, node, Math.max(0, now - started)));
+        file.append(new ShopOrder(last, now, node, Math.max(0, now - started)).line());
         return true;
-    }
-
-    private void append(ShopOrder order) {
-        try {
-            Files.writeString(file, order.line() + "\n", UTF_8, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 }

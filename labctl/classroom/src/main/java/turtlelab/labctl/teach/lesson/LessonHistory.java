@@ -1,22 +1,11 @@
 package turtlelab.labctl.teach.lesson;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.nio.file.StandardOpenOption.APPEND;
-import static java.nio.file.StandardOpenOption.CREATE;
-
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.MapperFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 import turtlelab.classroom.lesson.check.LessonObservation;
+import turtlelab.labctl.lab.AppendOnlyFile;
 
 /** The observations of the current lesson, one JSON line each; any process may append. */
 record LessonHistory(Path file) {
@@ -28,16 +17,7 @@ record LessonHistory(Path file) {
 
     /** In the order in which they were added. */
     List<LessonObservation> read() {
-        try {
-            return new String(Files.readAllBytes(file), UTF_8)
-                    .lines()
-                    .flatMap(LessonHistory::observation)
-                    .toList();
-        } catch (NoSuchFileException _) {
-            return List.of();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return new AppendOnlyFile(file).readJson(JSON, LessonObservation.class);
     }
 
     /**
@@ -46,28 +26,11 @@ record LessonHistory(Path file) {
      */
     void add(LessonObservation observation) {
         long maxBytes = observation.isStateOnly() ? MAX_BYTES : 2 * MAX_BYTES;
-        if (file.toFile().length() < maxBytes) {
-            force(observation);
-        }
+        new AppendOnlyFile(file, maxBytes).append(JSON.valueToTree(observation).toString());
     }
 
     /** Appends regardless of the size limit. */
     void force(LessonObservation observation) {
-        try {
-            var line = (JSON.writeValueAsString(observation) + "\n").getBytes(UTF_8);
-            try (var channel = FileChannel.open(file, CREATE, APPEND)) {
-                var _ = channel.write(ByteBuffer.wrap(line)); // a single write, as others append too
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    private static Stream<LessonObservation> observation(String line) {
-        try {
-            return Stream.of(JSON.readValue(line, LessonObservation.class));
-        } catch (JsonProcessingException _) {
-            return Stream.empty(); // it is being written
-        }
+        new AppendOnlyFile(file).append(JSON.valueToTree(observation).toString());
     }
 }
