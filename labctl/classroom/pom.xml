@@ -13,6 +13,11 @@
   <artifactId>classroom</artifactId>
   <name>Turtle Lab: view, lessons, incidents and room</name>
 
+  <properties>
+    <pitest.classes>*.lesson.engine.*,*.LessonProgress,*.RepairVerdict,*.IncidentScore,*.SeatPolicy</pitest.classes>
+    <pitest.tests>*.lesson.engine.*Test,*.classroom.incident.*Test,*.SeatPolicyTest</pitest.tests>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.turtlelab</groupId>

@@ -17,7 +17,6 @@ import turtlelab.api.LeaseGrpc;
 import turtlelab.api.MaintenanceGrpc;
 import turtlelab.classroom.incident.IncidentStep;
 import turtlelab.etcdctl.EtcdctlLine;
-import turtlelab.labctl.slowmotion.Move;
 
 /** Tests of the effects in the allow list, with the programs' own parsers. */
 class CommandEffectTest {
@@ -95,9 +94,9 @@ class CommandEffectTest {
 
     @ParameterizedTest
     @MethodSource("listChanges")
-    void everyWritingCommandIsAMoveAndAStep(String name) {
+    void everyWritingCommandIsAStep(String name) {
         var words = List.of(("ctl" + name.substring(2)).split(" ", -1));
-        assertThat(Move.kindOf(ParsedCommand.ofRecorded(words))).isPresent();
+
         assertThat(new IncidentStep(0, words, 0).changes()).isTrue();
     }
 }

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import turtlelab.classroom.lesson.engine.MoveHistory;
 import turtlelab.classroom.room.message.PrivateJsonFile;
 import turtlelab.classroom.room.roster.LessonOutline;
 import turtlelab.classroom.room.roster.RoomRoster;
@@ -21,7 +22,6 @@ import turtlelab.common.base.Json;
 import turtlelab.features.fixture.GoldenFiles;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.slowmotion.MoveLog;
-import turtlelab.labctl.teach.lesson.MoveHistory;
 
 /**
  * A class as version 0.4.0 stored it. Ada has finished one lesson and solved the first step of another, and Bo, whose
@@ -37,7 +37,7 @@ class ClassroomCompatibilityTest {
         var lab = new LabFolder(folder.resolve(".lab"));
         var copy = folder.resolve("copy.jsonl");
 
-        var history = MoveHistory.read(lab);
+        var history = new MoveHistory(new MoveLog(lab.moves()).read());
         new MoveLog(copy).write(history.moves());
 
         assertThat(history.listUndoable()).hasSize(16);

@@ -53,6 +53,11 @@ public record LessonProgress(
         return met() && step == steps;
     }
 
+    /** Whether {@code lesson next} goes on. A step that is not met can be skipped once the participant knows that. */
+    public boolean mayBeLeft() {
+        return met() || here.told();
+    }
+
     /** After a check that the participant has asked for. */
     public LessonProgress checked() {
         int failed = met() ? 0 : failedInARow + 1;

@@ -1,5 +1,11 @@
 package turtlelab.classroom.architecture;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import turtlelab.common.architecture.LayeringRules;
@@ -24,6 +30,32 @@ class ArchitectureTest implements LayeringRules {
     @Test
     void onlyPagesKnowTheirServer() {
         LAYERS.only(List.of("host", "page", "room", "web"), "io.javalin..", "org.eclipse.jetty..")
+                .check(LAYERS.classes());
+    }
+
+    @Test
+    void theDecisionsUseNoLabFileOrClock() {
+        var decisions = resideInAPackage("..lesson.engine")
+                .or(nameMatching(".*\\.(RepairVerdict|IncidentScore|SeatPolicy)(\\$.*)?"));
+        var values = resideInAnyPackage(
+                        "java.lang..",
+                        "java.util..",
+                        "..classroom.command",
+                        "..classroom.event",
+                        "..classroom.incident",
+                        "..classroom.lesson",
+                        "..lesson.check",
+                        "..lesson.engine",
+                        "org.jspecify..")
+                .or(nameMatching(".*\\.(Duration|LabException|Printable|Move|MessageSelector|NodeSummary)(\\$.*)?"))
+                .or(decisions);
+
+        classes().that(decisions).should().onlyDependOnClassesThat(values).check(LAYERS.classes());
+        noClasses()
+                .that(decisions)
+                .should()
+                .dependOnClassesThat()
+                .belongToAnyOf(System.class, Thread.class)
                 .check(LAYERS.classes());
     }
 }

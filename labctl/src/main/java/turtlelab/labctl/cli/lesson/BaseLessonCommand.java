@@ -14,6 +14,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 import turtlelab.classroom.command.RefusedLineException;
+import turtlelab.classroom.lesson.engine.LessonEvent;
 import turtlelab.classroom.lesson.format.InvalidLessonException;
 import turtlelab.classroom.lesson.format.LessonCommands;
 import turtlelab.classroom.lesson.format.RawLesson;
@@ -115,8 +116,7 @@ abstract class BaseLessonCommand implements Callable<Integer> {
 
     /** Checks the step, and counts that as an attempt. */
     static LessonSession check(LessonController runner) throws InterruptedException {
-        return runner.checker()
-                .update(currentState(runner), it -> it.met() ? it.checked().told() : it.checked());
+        return runner.checker().update(currentState(runner), new LessonEvent.CheckRequested());
     }
 
     final ExerciseFinder finder() {

@@ -1,6 +1,7 @@
 package turtlelab.labctl.cli.lesson;
 
 import picocli.CommandLine.Command;
+import turtlelab.classroom.lesson.engine.LessonEvent;
 import turtlelab.labctl.render.ExitCodes;
 import turtlelab.labctl.teach.lesson.LessonController;
 
@@ -15,9 +16,8 @@ final class LessonHintCommand extends BaseLessonCommand {
         var runner = new LessonController(context());
         var seen = currentState(runner);
         int all = seen.step().hints().size();
-        var hints = runner.checker()
-                .update(seen, it -> it.here().hints() < all ? it.hinted() : it)
-                .hints();
+        var hints =
+                runner.checker().update(seen, new LessonEvent.HintRequested()).hints();
         for (int i = 0; i < hints.size(); i++) {
             printer().print("Hint %d of %d: ".formatted(i + 1, all), hints.get(i));
         }

@@ -2,7 +2,7 @@ package turtlelab.labctl.cli.lesson;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import turtlelab.classroom.lesson.LessonProgress;
+import turtlelab.classroom.lesson.engine.LessonEvent;
 import turtlelab.labctl.render.ExitCodes;
 import turtlelab.labctl.teach.lesson.LessonController;
 import turtlelab.labctl.teach.lesson.LessonPrograms;
@@ -24,9 +24,10 @@ final class LessonNextCommand extends BaseLessonCommand {
         var runner = new LessonController(context());
         var state = currentState(runner);
         var progress = state.progress();
-        if (!progress.met() && !progress.here().told()) {
+        if (!progress.mayBeLeft()) {
             printer()
-                    .print(LessonPrinter.position(runner.checker().update(state, LessonProgress::told)) + ". Not yet:");
+                    .print(LessonPrinter.position(runner.checker().update(state, new LessonEvent.ResultShown()))
+                            + ". Not yet:");
             printer().print("  ", state.unmet().getFirst());
             printer().print("To skip this step, run `labctl lesson next` again.");
             return ExitCodes.CHECK_FAILED;

@@ -2,7 +2,7 @@ package turtlelab.labctl.cli.lesson;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
-import turtlelab.labctl.cli.support.OptionValues;
+import turtlelab.classroom.lesson.engine.LessonEvent;
 import turtlelab.labctl.render.ExitCodes;
 import turtlelab.labctl.teach.lesson.LessonController;
 
@@ -19,20 +19,14 @@ final class LessonPredictCommand extends BaseLessonCommand {
     @Override
     int execute() throws InterruptedException {
         var runner = new LessonController(context());
-        var state = currentState(runner);
-        var answers = state.prediction()
-                .orElseThrow(() -> OptionValues.invalid("this step has no question: see `labctl lesson`"))
-                .answers();
-        if (number < 1 || number > answers.size()) {
-            throw OptionValues.invalid("there is no answer %d: use 1 to %d".formatted(number, answers.size()));
-        }
-        var updated = runner.checker().update(state, it -> it.predicted(number));
+        var updated = runner.checker().update(currentState(runner), new LessonEvent.Predicted(number));
         if (updated.progress().met()) {
             printer().completed(updated);
         } else {
             printer()
                     .print("You expect: %s. Now try it, then `labctl lesson check`."
-                            .formatted(answers.get(number - 1)));
+                            .formatted(
+                                    updated.prediction().orElseThrow().answers().get(number - 1)));
         }
         return ExitCodes.OK;
     }

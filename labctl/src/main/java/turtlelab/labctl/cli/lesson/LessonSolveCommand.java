@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
-import turtlelab.classroom.lesson.LessonProgress;
 import turtlelab.classroom.lesson.LessonStep;
+import turtlelab.classroom.lesson.engine.LessonEvent;
 import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.render.ExitCodes;
 import turtlelab.labctl.teach.lesson.LessonController;
@@ -46,7 +46,7 @@ final class LessonSolveCommand extends BaseLessonCommand {
         boolean met = state.progress().met();
         if (met && (failures.isEmpty() || !strict)) {
             printer().line("");
-            printer().completed(runner.checker().update(state, LessonProgress::told));
+            printer().completed(runner.checker().update(state, new LessonEvent.ResultShown()));
             return ExitCodes.OK;
         }
         Stream.concat(failures.stream(), state.unmet().stream()).forEach(context()::showProgress);

@@ -1,12 +1,11 @@
 package turtlelab.labctl.cli.lesson;
 
+import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import turtlelab.labctl.render.ExitCodes;
 import turtlelab.labctl.teach.lesson.LessonController;
-import turtlelab.labctl.teach.lesson.MoveHistory;
-import turtlelab.labctl.teach.lesson.MoveUndoer;
 
 /** {@code labctl lesson undo}. */
 @Command(
@@ -28,15 +27,16 @@ final class LessonUndoCommand extends BaseLessonCommand {
         var runner = new LessonController(context());
         var session = stateWithLab(runner);
         if (list) {
-            var moves = MoveHistory.read(context().folder()).listUndoable();
+            var moves = runner.checker().readMoves().listUndoable();
             moves.forEach(it -> printer().line(it.number() + ". " + it.text()));
             if (moves.isEmpty()) {
                 printer().line("There is no move to undo.");
             }
             return ExitCodes.OK;
         }
-        var undoer = new MoveUndoer(context());
-        printer().print("Undone: " + (from == null ? undoer.undo(session) : undoer.undoFrom(session, from)) + ".");
+        printer()
+                .print("Undone: " + runner.undo(session, from == null ? OptionalInt.empty() : OptionalInt.of(from))
+                        + ".");
         printer().line("");
         printer().show(currentState(runner));
         return ExitCodes.OK;

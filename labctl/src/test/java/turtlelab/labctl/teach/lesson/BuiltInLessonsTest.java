@@ -23,6 +23,7 @@ import turtlelab.classroom.lesson.LessonStep;
 import turtlelab.classroom.lesson.check.CheckKeyword;
 import turtlelab.classroom.lesson.check.LessonPlaceholders;
 import turtlelab.classroom.lesson.check.ObservedLab;
+import turtlelab.classroom.lesson.engine.StepVerdict;
 import turtlelab.classroom.lesson.format.LessonCommands;
 import turtlelab.classroom.lesson.format.LessonTextLinter;
 import turtlelab.classroom.lesson.format.RawLesson;
@@ -137,7 +138,7 @@ class BuiltInLessonsTest {
                 .parse();
         var progress = LessonProgress.begin(lesson.name(), 10, 5, 0).before(4).hinted();
         var placeholders = new LessonPlaceholders(ObservedLab.NOTHING, Map.of());
-        var session = new LessonSession(lesson, progress, placeholders, false, List.of(), Optional.empty());
+        var session = new LessonSession(lesson, progress, placeholders, false, StepVerdict.MET, Optional.empty());
 
         assertThat(session.commands()).isEmpty();
         assertThat(session.with(progress.hinted()).commands())

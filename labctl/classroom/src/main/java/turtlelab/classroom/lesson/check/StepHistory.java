@@ -10,21 +10,9 @@ import java.util.stream.IntStream;
  * @param observations never empty: the first is the start, the last is now
  */
 public record StepHistory(List<LessonObservation> observations, LessonPlaceholders placeholders) {
-    /** The end of the message of a violated {@code never} condition. */
-    public static final String DEAD_END =
-            "This step cannot be completed any more: `labctl lesson retry` begins it again.";
-
-    /** Returns the feedback for the unmet conditions, in order; for a dead end, only that. */
-    public List<String> unmet(List<StepCondition> conditions) {
-        var feedback = new ArrayList<String>();
-        for (var condition : findUnmet(conditions)) {
-            var message = placeholders.expand(condition.otherwise()) + " ";
-            if (condition.when() == StepCondition.When.NEVER) {
-                return List.of(message + DEAD_END);
-            }
-            feedback.add((message + describe(condition.clauses())).strip());
-        }
-        return feedback;
+    /** Returns the feedback for an unmet condition, with what was observed instead. */
+    public String explain(StepCondition unmet) {
+        return (placeholders.expand(unmet.otherwise()) + " " + describe(unmet.clauses())).strip();
     }
 
     /** Returns the unmet conditions, in order. */

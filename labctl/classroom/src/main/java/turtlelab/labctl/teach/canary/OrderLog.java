@@ -2,6 +2,7 @@ package turtlelab.labctl.teach.canary;
 
 import java.nio.file.Path;
 import java.util.List;
+import turtlelab.classroom.incident.ShopOrder;
 import turtlelab.labctl.fault.FaultStore;
 import turtlelab.labctl.lab.AppendOnlyFile;
 

@@ -26,8 +26,6 @@ import turtlelab.labctl.teach.view.ViewSession;
  * room like any participant.
  */
 final class HostedSeat {
-    /** A page asks at least every ten seconds. */
-    private static final Duration VIEW_TIMEOUT = Duration.ofMinutes(1);
 
     /** The stored tokens of a seat, which only the trainer's account can read. */
     record Secrets(String participant, String trainer) {}
@@ -129,22 +127,26 @@ final class HostedSeat {
 
     /** Stops observing a lab that nobody looks at, and later releases it. */
     synchronized void sweep(Duration idleAfter) throws InterruptedException {
-        var idle = time.since(lastSeen);
-        if (idle.compareTo(VIEW_TIMEOUT) > 0) {
-            closeView();
-        }
         var lab = new SeatLab(workspace);
-        boolean isIdle = idle.compareTo(idleAfter) > 0 && !lab.hasOpenIncident();
-        if (!isReleased
-                && (isIdle || SeatGate.measure(workspace.session().folder().toFile()) > 2 * SeatGate.MAX_BYTES)) {
-            box.close();
-            if (isIdle) {
-                closeView();
-            } else {
-                log.add("failure", "Your seat has used too much disk space, so its lab is deleted with all its keys.");
+        long bytes =
+                isReleased ? 0 : SeatGate.measure(workspace.session().folder().toFile());
+        var state = new SeatPolicy.SeatState(time.since(lastSeen), isReleased, lab.hasOpenIncident(), bytes);
+        for (var action : SeatPolicy.decide(state, idleAfter)) {
+            switch (action) {
+                case CLOSE_VIEW -> closeView();
+                case RELEASE_LAB -> {
+                    box.close();
+                    lab.release(false);
+                    isReleased = true;
+                }
+                case DELETE_LAB -> {
+                    box.close();
+                    log.add(
+                            "failure",
+                            "Your seat has used too much disk space, so its lab is deleted with all its keys.");
+                    lab.release(true);
+                }
             }
-            lab.release(!isIdle);
-            isReleased = isIdle;
         }
     }
 

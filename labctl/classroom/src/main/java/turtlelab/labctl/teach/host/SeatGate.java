@@ -22,7 +22,6 @@ import turtlelab.labctl.teach.console.CommandGate;
 record SeatGate(
         Path folder, StartQueue queue, ConsoleLog log, Consumer<SeatMessage.Help> hand, Supplier<SeatOverview> overview)
         implements CommandGate {
-    static final long MAX_BYTES = 2L << 30;
 
     private static final long MIN_FREE_BYTES = 256L << 20;
 
@@ -55,7 +54,7 @@ record SeatGate(
             throw new RefusedLineException(
                     "the server's disk is full: tell the trainer. `labctl down` frees your share");
         }
-        if (measure(folder.toFile()) > MAX_BYTES) {
+        if (measure(folder.toFile()) > SeatPolicy.MAX_BYTES) {
             throw new RefusedLineException(
                     "your seat uses more than 2 GB: `labctl lesson stop` and `labctl down` free it");
         }

@@ -31,7 +31,6 @@ record SeatLab(LabWorkspace workspace) {
         return workspace.folder().path().resolveSibling("resume");
     }
 
-    /** An incident cannot be set up again as it was. */
     boolean hasOpenIncident() {
         return new IncidentStore(workspace.folder()).isOpenInThisLab();
     }
@@ -63,9 +62,7 @@ record SeatLab(LabWorkspace workspace) {
             return;
         }
         takeDown(lab.get()); // first, since it frees the disk for the note
-        note(progress.filter(it -> !it.isFinished())
-                .map(it -> it.met() ? "labctl lesson retry\nlabctl lesson solve" : "labctl lesson retry")
-                .orElse(""));
+        note(String.join("\n", progress.map(SeatPolicy::planResume).orElse(List.of())));
     }
 
     private void note(String commands) {

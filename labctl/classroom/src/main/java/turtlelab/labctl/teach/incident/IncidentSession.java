@@ -11,6 +11,8 @@ import turtlelab.classroom.incident.AttemptRecord;
 import turtlelab.classroom.incident.IncidentAttempt;
 import turtlelab.classroom.incident.IncidentStep;
 import turtlelab.classroom.incident.Outage;
+import turtlelab.classroom.incident.RepairVerdict;
+import turtlelab.classroom.incident.ShopOrder;
 import turtlelab.common.base.Deadline;
 import turtlelab.common.text.Printable;
 import turtlelab.labctl.fault.FaultStore;
@@ -19,7 +21,6 @@ import turtlelab.labctl.teach.canary.CanaryProcess;
 import turtlelab.labctl.teach.canary.ChangeLog;
 import turtlelab.labctl.teach.canary.OrderLog;
 import turtlelab.labctl.teach.canary.PriceCache;
-import turtlelab.labctl.teach.canary.ShopOrder;
 import turtlelab.labctl.teach.canary.ShopStore;
 import turtlelab.labctl.teach.lesson.IncidentExercise;
 import turtlelab.labctl.teach.lesson.IncidentStore;
@@ -38,9 +39,6 @@ public final class IncidentSession {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
     private static final Duration LAST_CHANGE_TIMEOUT = Duration.ofSeconds(5);
     private static final int MAX_STEPS = 1_000;
-
-    private static final String GONE =
-            "Service is not back: the incident's lab is gone, and the acknowledged writes with it.";
 
     private final IncidentStore store;
     private final LessonHost host;
@@ -129,11 +127,11 @@ public final class IncidentSession {
             store.close(finalReport().ended(AttemptRecord.State.REPAIRED, 0));
             return Optional.empty();
         }
-        var sentence = found.message(orderLog().file());
-        long excusedUntil = !found.lost().isEmpty() && exercise().definition().losesOrders() ? attempt.began() : 0;
-        boolean isOwnLoss = found.lost().stream().anyMatch(it -> it.at() > excusedUntil);
-        save(attempt.with(
-                isOwnLoss ? IncidentAttempt.Kind.LOSS : IncidentAttempt.Kind.TOO_EARLY, sentence, FaultStore.now()));
+        var sentence = explain(found);
+        // The lab may be gone, and the incident's definition cannot always be read without it.
+        boolean incidentLosesOrders =
+                !found.lost().isEmpty() && exercise().definition().losesOrders();
+        save(attempt.with(found.remarkFor(attempt, incidentLosesOrders), sentence, FaultStore.now()));
         return Optional.of(sentence);
     }
 
@@ -142,8 +140,8 @@ public final class IncidentSession {
      */
     public AttemptRecord giveUp() throws InterruptedException {
         var found = checkRepair(Duration.ZERO);
-        var state = found.problem().isEmpty() ? AttemptRecord.State.REPAIRED : AttemptRecord.State.GIVEN_UP;
-        var report = finalReport().ended(state, found.lost().size());
+        var report =
+                finalReport().ended(found.stateAfterGivingUp(), found.lost().size());
         store.close(report);
         return report;
     }
@@ -151,30 +149,33 @@ public final class IncidentSession {
     /** Runs the solution, which forfeits the points; returns what is still wrong afterwards. */
     public Optional<String> solve(Consumer<String> output) throws InterruptedException {
         if (ownLab().isEmpty()) {
-            return Optional.of(GONE);
+            return RepairVerdict.LAB_GONE.problem();
         }
         save(attempt.with(IncidentAttempt.Kind.SOLUTION, "", FaultStore.now()));
         ensureCanary();
         var failures = exercise().solve(output);
         var found = checkRepair(failures.isEmpty() ? RECOVERY_TIMEOUT : RECOVERY_TIMEOUT.dividedBy(6));
-        return found.isPassed()
-                ? Optional.empty()
-                : Optional.of(found.message(orderLog().file()));
+        return found.isPassed() ? Optional.empty() : Optional.of(explain(found));
+    }
+
+    private String explain(RepairVerdict verdict) {
+        return verdict.explain(orderLog().file().toString());
     }
 
     /** Repeats the check until it finds no problem or times out, since a repair takes a moment. */
-    private RepairCheck checkRepair(Duration timeout) throws InterruptedException {
+    private RepairVerdict checkRepair(Duration timeout) throws InterruptedException {
         var lab = ownLab();
         if (lab.isEmpty()) {
-            return RepairCheck.failed(GONE);
+            return RepairVerdict.LAB_GONE;
         }
         ensureCanary();
         var deadline = Deadline.in(timeout, host.time());
         var exercise = exercise();
-        var found = RepairCheck.of(lab.get(), exercise, orderLog());
+        var probe = new RepairProbe(lab.get(), orderLog());
+        var found = probe.probe(exercise::findProblem);
         while (found.problem().isPresent() && !deadline.isOver()) {
             host.time().pause(POLL_INTERVAL);
-            found = RepairCheck.of(lab.get(), exercise, orderLog());
+            found = probe.probe(exercise::findProblem);
         }
         return found;
     }

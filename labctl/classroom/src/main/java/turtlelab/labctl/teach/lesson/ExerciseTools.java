@@ -7,6 +7,7 @@ import java.util.Optional;
 import turtlelab.classroom.command.LessonScope;
 import turtlelab.classroom.command.RefusedLineException;
 import turtlelab.classroom.lesson.LessonProgress;
+import turtlelab.classroom.lesson.engine.StepVerdict;
 import turtlelab.common.http.SimpleHttp;
 import turtlelab.drivers.machine.MachineDriver;
 import turtlelab.labctl.fault.FaultStore;
@@ -65,7 +66,7 @@ public final class ExerciseTools {
     /** Sends a request to one of the lab's addresses, and returns the body of the response. */
     public String send(SimpleHttp.Request request) throws IOException {
         scope().checkAddresses(request.url());
-        var lab = host.existingLab().orElseThrow(() -> new RefusedLineException(LessonChecker.GONE));
+        var lab = host.existingLab().orElseThrow(() -> new RefusedLineException(StepVerdict.LAB_GONE.firstUnmet()));
         // An incident's timeline shows it. The body is left out, because it may have a password.
         CommandLog.append(host.folder(), new CommandLog.Entry(FaultStore.now(), 0, List.of("curl", request.url()), 0));
         return lab.clientConfig().http().send(request).body();
@@ -75,7 +76,7 @@ public final class ExerciseTools {
     public Optional<String> findLessonAtEnd() {
         return new ProgressStore(host.folder())
                 .progress()
-                .filter(it -> it.step() == it.steps() && (it.met() || it.here().told()))
+                .filter(it -> it.step() == it.steps() && it.mayBeLeft())
                 .map(LessonProgress::lesson);
     }
 

@@ -14,6 +14,7 @@ import turtlelab.classroom.lesson.LessonProgress;
 import turtlelab.classroom.lesson.LessonStep;
 import turtlelab.classroom.lesson.check.LessonObservation;
 import turtlelab.classroom.lesson.check.ObservedLab;
+import turtlelab.classroom.lesson.engine.LessonEvent;
 import turtlelab.classroom.lesson.format.RawLesson;
 import turtlelab.drivers.machine.MachineDriver;
 import turtlelab.labctl.fault.FaultStore;
@@ -49,7 +50,7 @@ public final class IncidentExercise {
         store.begin(files, Optional.empty(), target, progress);
         var exercise = new IncidentExercise(host, store, roles);
         exercise.causeSymptoms(progress.begunAt(0));
-        exercise.checker.begin(exercise.lesson, store.change(progress, LessonProgress::next));
+        exercise.checker.begin(exercise.lesson, store.apply(exercise.lesson, progress, new LessonEvent.StepLeft()));
         return exercise;
     }
 
@@ -84,10 +85,10 @@ public final class IncidentExercise {
         var builder = new LessonLabBuilder(host, runner, progress);
         builder.build(lesson.lessonSetup());
         var symptoms = checker.conditions(lesson, IncidentDefinition.SYMPTOMS);
-        var missing =
-                runner.await(progress, it -> it.findUnmet(symptoms).isEmpty()).unmet(symptoms);
+        var history = runner.await(progress, it -> it.findUnmet(symptoms).isEmpty());
+        var missing = history.findUnmet(symptoms);
         if (!missing.isEmpty()) {
-            throw builder.failed("a symptom is missing: " + missing.getFirst());
+            throw builder.failed("a symptom is missing: " + history.explain(missing.getFirst()));
         }
     }
 

@@ -1,12 +1,12 @@
 package turtlelab.labctl.teach.lesson;
 
 import java.util.Optional;
+import turtlelab.classroom.incident.ShopOrder;
 import turtlelab.common.base.InParallel;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.machine.MachineDriver;
 import turtlelab.labctl.client.NodeClient;
 import turtlelab.labctl.lab.LiveLab;
-import turtlelab.labctl.teach.canary.ShopOrder;
 import turtlelab.labctl.teach.canary.ShopStore;
 
 /** A check of what the user would lose if the existing lab were replaced. */

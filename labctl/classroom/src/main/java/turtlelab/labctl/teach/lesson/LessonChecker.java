@@ -5,12 +5,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import turtlelab.classroom.lesson.Lesson;
 import turtlelab.classroom.lesson.LessonProgress;
 import turtlelab.classroom.lesson.LessonSetup;
-import turtlelab.classroom.lesson.LessonStep;
 import turtlelab.classroom.lesson.check.CheckKeyword;
 import turtlelab.classroom.lesson.check.DeadEndForecast;
 import turtlelab.classroom.lesson.check.LessonObservation;
@@ -20,12 +18,17 @@ import turtlelab.classroom.lesson.check.RecordedCommand;
 import turtlelab.classroom.lesson.check.SafetyChecker;
 import turtlelab.classroom.lesson.check.StepCondition;
 import turtlelab.classroom.lesson.check.StepHistory;
+import turtlelab.classroom.lesson.engine.LessonEvent;
+import turtlelab.classroom.lesson.engine.LessonState;
+import turtlelab.classroom.lesson.engine.MoveHistory;
+import turtlelab.classroom.lesson.engine.StepVerdict;
 import turtlelab.classroom.lesson.format.RawLesson;
 import turtlelab.labctl.fault.FaultStore;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.ProgramLocator;
 import turtlelab.labctl.lab.Seat;
+import turtlelab.labctl.slowmotion.MoveLog;
 
 /** A checker that evaluates the current step against the lab and records the participant's progress. */
 public final class LessonChecker {
@@ -34,10 +37,6 @@ public final class LessonChecker {
 
     /** The key under which a lab stores where its rule has stopped the repeated moves. */
     static final String RULE_EFFECT_KEY = "rule-effect";
-
-    static final String NOT_READY =
-            "The lab of this step is not ready. If it is not being created: `labctl lesson retry`.";
-    static final String GONE = "The lab of this lesson is gone. `labctl lesson retry` brings it back.";
 
     private final LabFolder folder;
     private final ProgressStore store;
@@ -70,8 +69,9 @@ public final class LessonChecker {
         }
         var session = evaluate(readLesson(), progress.get());
         store.setDeadEnd(session.isDeadEnd());
-        store.setFailingCheck(session.unmet().stream().findFirst().orElse(""));
-        return Optional.of(session.unmet().isEmpty() ? update(session, it -> it.metAt(FaultStore.now())) : session);
+        store.setFailingCheck(session.verdict().firstUnmet());
+        boolean isMet = session.verdict().outcome() == StepVerdict.Outcome.MET;
+        return Optional.of(isMet ? update(session, new LessonEvent.StepMet(FaultStore.now())) : session);
     }
 
     /** A view checks every second, and the files seldom change. */
@@ -83,9 +83,19 @@ public final class LessonChecker {
         return parsed.orElseThrow().getValue();
     }
 
-    /** Stores a change to the participant's progress. */
-    public LessonSession update(LessonSession session, UnaryOperator<LessonProgress> change) {
-        return session.with(store.change(session.progress(), change));
+    /** Applies an event to the participant's stored progress. */
+    public LessonSession update(LessonSession session, LessonEvent.ProgressEvent event) {
+        return session.with(store.apply(session.lesson(), session.progress(), event));
+    }
+
+    /** The moves that the participant has made in this lab. */
+    public MoveHistory readMoves() {
+        var log = new MoveLog(folder.moves());
+        return log.isFull() ? MoveHistory.TOO_LONG : new MoveHistory(log.read());
+    }
+
+    LessonState stateOf(Lesson lesson, LessonProgress progress) {
+        return new LessonState(lesson, progress, readMoves());
     }
 
     private LessonSession evaluate(Lesson lesson, LessonProgress progress) throws InterruptedException {
@@ -95,45 +105,31 @@ public final class LessonChecker {
             var history = store.history().read();
             var last =
                     history.isEmpty() ? ObservedLab.NOTHING : history.getLast().scene();
-            var unmet = progress.met() ? List.<String>of() : List.of(NOT_READY);
+            var verdict = progress.met() ? StepVerdict.MET : StepVerdict.NOT_READY;
             return new LessonSession(
                     lesson,
                     progress,
                     names(lesson, last, history),
                     isRecorded,
-                    unmet,
+                    verdict,
                     findResult(lesson, progress, history));
         }
         var timeline = timeline(lesson, progress);
         if (isRecorded) {
-            return new LessonSession(lesson, progress, timeline.placeholders(), true, List.of(), Optional.empty());
+            return new LessonSession(
+                    lesson, progress, timeline.placeholders(), true, StepVerdict.MET, Optional.empty());
         }
         boolean isGone = lessonSetup.size() > 0 && !folder.saved(OWNER_KEY).equals(Optional.of(lesson.name()));
-        var unmet = isGone
-                ? List.of(GONE)
-                : timeline.unmet(conditions(lesson, progress.step())).stream()
-                        .map(it -> offerUndo(it, lesson.step(progress.step())))
-                        .toList();
+        var verdict = isGone
+                ? StepVerdict.LAB_GONE
+                : StepVerdict.grade(stateOf(lesson, progress), timeline, conditions(lesson, progress.step()));
         return new LessonSession(
                 lesson,
                 progress,
                 timeline.placeholders(),
                 false,
-                unmet,
+                verdict,
                 findResult(lesson, progress, timeline.observations()));
-    }
-
-    private String offerUndo(String feedback, LessonStep step) {
-        if (!feedback.endsWith(StepHistory.DEAD_END) || describeLastMove().isEmpty()) {
-            return feedback;
-        }
-        var departure = MoveHistory.read(folder).findDeparture(step);
-        if (departure.isEmpty()) {
-            return feedback + " `labctl lesson undo` takes back only your last move.";
-        }
-        var offer = " `labctl lesson undo --from %d` returns to before “%s”, where you left the step's solution.";
-        return feedback
-                + offer.formatted(departure.get().number(), departure.get().text());
     }
 
     /** The step as it can be read while its lab is set up; empty while another lesson's files are still stored. */
@@ -143,7 +139,7 @@ public final class LessonChecker {
             return Optional.empty();
         }
         var names = names(lesson, lab.get().map(LabObserver::outline).orElse(ObservedLab.NOTHING), List.of());
-        return Optional.of(new LessonSession(lesson, progress, names, false, List.of(NOT_READY), Optional.empty()));
+        return Optional.of(new LessonSession(lesson, progress, names, false, StepVerdict.NOT_READY, Optional.empty()));
     }
 
     private Optional<String> findResult(Lesson lesson, LessonProgress progress, List<LessonObservation> history) {
@@ -157,11 +153,6 @@ public final class LessonChecker {
                 .flatMap(it -> checker.findViolation(it).stream())
                 .findFirst()
                 .map("Violated! "::concat);
-    }
-
-    /** The move that {@code lesson undo} would take back. */
-    Optional<String> describeLastMove() {
-        return UndoPlan.find(folder).map(UndoPlan::describe);
     }
 
     /** The page's actions that would make the step a dead end, each with the reason. */
@@ -214,12 +205,12 @@ public final class LessonChecker {
         return new StepHistory(observations, names(lesson, state, history));
     }
 
-    /** Marks the start of the step; only later events count for it. */
-    void begin(Lesson lesson, LessonProgress progress) throws InterruptedException {
+    /** Marks the start of the step, from which events count for it, and returns the new progress. */
+    LessonProgress begin(Lesson lesson, LessonProgress progress) throws InterruptedException {
         var state = observe(lesson, false);
         long now = FaultStore.now();
         store.history().force(LessonObservation.of(now, state));
-        var _ = store.change(progress, it -> it.begunAt(now));
+        return store.apply(lesson, progress, new LessonEvent.StepPrepared(now));
     }
 
     ObservedLab observe(Lesson lesson, boolean measures) throws InterruptedException {

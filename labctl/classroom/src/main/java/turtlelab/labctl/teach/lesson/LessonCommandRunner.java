@@ -18,6 +18,7 @@ import turtlelab.classroom.command.CommandTrait;
 import turtlelab.classroom.command.LessonScope;
 import turtlelab.classroom.command.RefusedLineException;
 import turtlelab.classroom.lesson.IncidentDefinition;
+import turtlelab.classroom.lesson.engine.StepVerdict;
 import turtlelab.common.http.SimpleHttp;
 import turtlelab.drivers.exec.LocalShell;
 import turtlelab.drivers.exec.ShellCommand;
@@ -181,7 +182,7 @@ record LessonCommandRunner(LessonHost host, LessonPrograms programs, ProgressSto
     }
 
     private LiveLab lab() {
-        return host.existingLab().orElseThrow(() -> new RefusedLineException(LessonChecker.GONE));
+        return host.existingLab().orElseThrow(() -> new RefusedLineException(StepVerdict.LAB_GONE.firstUnmet()));
     }
 
     private Path scratch() {

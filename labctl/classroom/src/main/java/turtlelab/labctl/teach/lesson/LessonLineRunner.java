@@ -3,6 +3,7 @@ package turtlelab.labctl.teach.lesson;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -13,9 +14,11 @@ import turtlelab.classroom.lesson.LabOperation;
 import turtlelab.classroom.lesson.Lesson;
 import turtlelab.classroom.lesson.LessonLine;
 import turtlelab.classroom.lesson.LessonProgress;
+import turtlelab.classroom.lesson.LessonStep;
 import turtlelab.classroom.lesson.check.LessonPlaceholders;
 import turtlelab.classroom.lesson.check.ObservedLab;
 import turtlelab.classroom.lesson.check.StepHistory;
+import turtlelab.classroom.lesson.engine.StepVerdict;
 import turtlelab.common.base.Deadline;
 import turtlelab.common.base.IoErrors;
 import turtlelab.common.text.Printable;
@@ -50,6 +53,26 @@ record LessonLineRunner(
         } catch (IOException e) {
             return failure(IoErrors.describe(e));
         }
+    }
+
+    /**
+     * Runs a variant of the step, and after a solution waits until the step is met. It continues after a failed line,
+     * since the participant may have done that part.
+     *
+     * @return how the lines have deviated from the expectation
+     */
+    List<String> play(LessonStep.Variant variant, LessonProgress progress) throws InterruptedException {
+        var problems = new ArrayList<String>();
+        for (var line : lesson.step(progress.step()).lines(variant)) {
+            execute(line, progress).ifPresent(problems::add);
+        }
+        if (variant.solves()) {
+            var deadline = Deadline.in(problems.isEmpty() ? TIMEOUT : TIMEOUT.dividedBy(6), host.time());
+            while (checker.check().filter(it -> !it.progress().met()).isPresent() && !deadline.isOver()) {
+                host.time().pause(POLL_INTERVAL);
+            }
+        }
+        return problems;
     }
 
     private Optional<String> failure(String message) {
@@ -115,7 +138,7 @@ record LessonLineRunner(
     }
 
     private Optional<String> apply(LessonLine.Operation operation) throws InterruptedException, IOException {
-        var lab = host.existingLab().orElseThrow(() -> new RefusedLineException(LessonChecker.GONE));
+        var lab = host.existingLab().orElseThrow(() -> new RefusedLineException(StepVerdict.LAB_GONE.firstUnmet()));
         var operator = new LabOperator(lab);
         if (operation.kind() != LabOperation.REPLAY_ORDERS) {
             print("(%s %s)".formatted(operation.kind(), operation.subject()));

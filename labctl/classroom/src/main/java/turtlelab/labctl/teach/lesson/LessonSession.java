@@ -10,14 +10,13 @@ import turtlelab.classroom.lesson.LessonMarkdown;
 import turtlelab.classroom.lesson.LessonProgress;
 import turtlelab.classroom.lesson.LessonStep;
 import turtlelab.classroom.lesson.check.LessonPlaceholders;
-import turtlelab.classroom.lesson.check.StepHistory;
+import turtlelab.classroom.lesson.engine.StepVerdict;
 import turtlelab.classroom.lesson.format.LessonCommands;
 
 /**
  * The state of the current lesson after one check of its lab.
  *
  * @param isRecorded whether this step is read-only, because it needs etcd and none is installed
- * @param unmet the sentences of its unmet conditions
  * @param result what a challenge has shown: a violation, or where the rule stopped the moves
  */
 public record LessonSession(
@@ -25,16 +24,21 @@ public record LessonSession(
         LessonProgress progress,
         LessonPlaceholders placeholders,
         boolean isRecorded,
-        List<String> unmet,
+        StepVerdict verdict,
         Optional<String> result) {
 
     public LessonStep step() {
         return lesson.step(progress.step());
     }
 
+    /** The sentences of the step's unmet conditions. */
+    public List<String> unmet() {
+        return verdict.unmet();
+    }
+
     /** Whether nothing can be done before a retry. */
     public boolean isLabMissing() {
-        return unmet.contains(LessonChecker.GONE) || unmet.contains(LessonChecker.NOT_READY);
+        return verdict.outcome() == StepVerdict.Outcome.NO_LAB;
     }
 
     /** The text of this step. */
@@ -75,7 +79,7 @@ public record LessonSession(
 
     /** Whether the participant did something that only an undo or a retry takes back. */
     public boolean isDeadEnd() {
-        return unmet.stream().anyMatch(it -> it.contains(StepHistory.DEAD_END));
+        return verdict.outcome() == StepVerdict.Outcome.DEAD_END;
     }
 
     /** The hints that were asked for. */
@@ -98,6 +102,6 @@ public record LessonSession(
     }
 
     LessonSession with(LessonProgress other) {
-        return new LessonSession(lesson, other, placeholders, isRecorded, unmet, result);
+        return new LessonSession(lesson, other, placeholders, isRecorded, verdict, result);
     }
 }

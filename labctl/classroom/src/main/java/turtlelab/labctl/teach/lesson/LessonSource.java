@@ -18,6 +18,7 @@ import turtlelab.classroom.event.LabEventSource;
 import turtlelab.classroom.lesson.LessonStep.LiveQuestion;
 import turtlelab.classroom.lesson.MarkdownHtml;
 import turtlelab.classroom.lesson.StepTools;
+import turtlelab.classroom.lesson.engine.MoveHistory;
 import turtlelab.classroom.lesson.format.InvalidLessonException;
 import turtlelab.common.base.ChangeSignal;
 import turtlelab.common.base.Clock;
@@ -34,7 +35,6 @@ public final class LessonSource implements LabEventSource {
     private static final Pattern MESSAGE_COMMAND = Pattern.compile("labctl time (deliver|drop)");
     private static final Duration SETUP_POLL = Duration.ofMillis(50);
 
-    private final LabFolder folder;
     private final ProgressStore store;
     private final LessonChecker checker;
     private final UnaryOperator<String> paths;
@@ -49,7 +49,7 @@ public final class LessonSource implements LabEventSource {
     /** A source whose texts name files as the command box does, if the participant has no terminal. */
     public LessonSource(LabFolder folder, Supplier<Optional<LiveLab>> lab, boolean isHosted, ChangeSignal changes) {
         this.lab = lab;
-        this.folder = folder;
+
         trigger = new CheckTrigger(changes, Clock.SYSTEM);
         var scratch = new ProgressStore(folder).scratch().toString();
         paths = it ->
@@ -144,6 +144,7 @@ public final class LessonSource implements LabEventSource {
         var question = session.question();
         var progress = session.progress();
         boolean wasChecked = progress.failedInARow() > 0 || progress.here().told() || session.isLabMissing();
+        var moves = checker.readMoves();
         var guide = new LabEvent.StepGuide(
                 StepTools.of(session.lesson(), progress.step()),
                 isReady ? checker.forecastDeadEnds(session) : Map.of(),
@@ -151,9 +152,9 @@ public final class LessonSource implements LabEventSource {
                 session.isDeadEnd(),
                 session.result(),
                 !isReady,
-                checker.describeLastMove(),
+                moves.describeLast(),
                 setup,
-                isReady ? Optional.of(guideMoves(session)) : Optional.empty());
+                isReady ? Optional.of(guideMoves(session, moves)) : Optional.empty());
         return new LabEvent.StepControls(
                 session.progress().began(),
                 progress.hasBegun() || setup.isPresent()
@@ -166,8 +167,7 @@ public final class LessonSource implements LabEventSource {
     }
 
     /** A step that only states its goal highlights no message until a hint has given the command. */
-    private LabEvent.MoveGuide guideMoves(LessonSession session) {
-        var history = MoveHistory.read(folder);
+    private static LabEvent.MoveGuide guideMoves(LessonSession session, MoveHistory history) {
         var told = Stream.concat(Stream.of(session.text()), session.hints().stream());
         boolean namesMove = !session.progress().met() && told.anyMatch(MESSAGE_COMMAND.asPredicate());
         return new LabEvent.MoveGuide(

@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import turtlelab.classroom.lesson.Lesson;
 import turtlelab.classroom.lesson.LessonStep;
 import turtlelab.classroom.lesson.LessonStep.Variant;
+import turtlelab.classroom.lesson.engine.StepVerdict;
 import turtlelab.common.base.Json;
 
 /**
@@ -150,7 +151,8 @@ public record LessonVerifier(
                             ? what + " is green before anything was done"
                             : what + " cannot be checked:\n" + result.output());
         }
-        if (result.output().contains(LessonChecker.GONE) || result.output().contains(LessonChecker.NOT_READY)) {
+        if (result.output().contains(StepVerdict.LAB_GONE.firstUnmet())
+                || result.output().contains(StepVerdict.NOT_READY.firstUnmet())) {
             throw new DefectException(what + " has no lab");
         }
         return true;

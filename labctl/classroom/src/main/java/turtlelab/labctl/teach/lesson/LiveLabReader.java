@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import turtlelab.classroom.incident.AttemptRecord;
+import turtlelab.classroom.incident.ShopOrder;
 import turtlelab.classroom.lesson.check.LabReader;
 import turtlelab.classroom.lesson.check.ServedRequest;
 import turtlelab.common.client.ClientCredentials;
@@ -25,7 +26,6 @@ import turtlelab.labctl.lab.status.LabStatus;
 import turtlelab.labctl.lab.status.NodeReport;
 import turtlelab.labctl.teach.canary.OrderLog;
 import turtlelab.labctl.teach.canary.PriceCache;
-import turtlelab.labctl.teach.canary.ShopOrder;
 import turtlelab.labctl.teach.canary.ShopStore;
 
 /**

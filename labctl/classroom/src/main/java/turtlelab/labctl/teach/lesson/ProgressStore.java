@@ -11,9 +11,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import turtlelab.classroom.lesson.Lesson;
 import turtlelab.classroom.lesson.LessonProgress;
+import turtlelab.classroom.lesson.engine.LessonEngine;
+import turtlelab.classroom.lesson.engine.LessonEvent;
 import turtlelab.classroom.lesson.format.RawLesson;
 import turtlelab.common.base.LockFile;
 import turtlelab.common.text.AtomicFile;
@@ -153,6 +155,18 @@ public final class ProgressStore {
                         RawLesson.TEXT, read(RawLesson.TEXT).orElse("")));
     }
 
+    /**
+     * A lesson's files, and where it runs.
+     *
+     * @param origin the folder or pack that it came from; empty for the lessons of labctl
+     */
+    record LessonFiles(RawLesson source, Optional<Path> origin, LessonTarget target) {}
+
+    /** What the latest lesson was started with. */
+    LessonFiles files() {
+        return new LessonFiles(draft(), origin(), target());
+    }
+
     /** Replaces the current lesson. */
     void begin(RawLesson rawLesson, Optional<Path> origin, LessonTarget target, LessonProgress first) {
         clear();
@@ -175,11 +189,11 @@ public final class ProgressStore {
                 .forEach(FileTree::remove);
     }
 
-    /** Updates the progress, unless it has moved to another step meanwhile. */
-    LessonProgress change(LessonProgress seen, UnaryOperator<LessonProgress> change) {
+    /** Applies an event to the progress, unless that has moved to another step meanwhile. */
+    LessonProgress apply(Lesson lesson, LessonProgress seen, LessonEvent.ProgressEvent event) {
         try (var _ = LockFile.acquire(path.resolve("lock"))) {
             var now = progress().filter(it -> it.isAtTheStepOf(seen));
-            var next = now.map(change);
+            var next = now.map(it -> LessonEngine.update(lesson, it, event));
             next.filter(it -> !next.equals(now)).ifPresent(this::store);
             return next.orElse(seen);
         } catch (IOException e) {

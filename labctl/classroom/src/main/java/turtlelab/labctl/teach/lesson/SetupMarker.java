@@ -31,7 +31,7 @@ record SetupMarker(Path file) {
         void close();
     }
 
-    /** Marks a setup, unless it is a part of one that is marked already. */
+    /** Marks a setup, unless another process is still performing one. */
     Scope begin(LessonProgress shown) {
         if (read().isPresent()) {
             return () -> {};

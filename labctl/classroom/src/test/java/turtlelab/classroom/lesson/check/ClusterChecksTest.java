@@ -21,8 +21,10 @@ class ClusterChecksTest {
                 List.of(new ObservedLab.Member("1", "turtle1", false), new ObservedLab.Member("2", "turtle2", true));
         var lab = new ObservedLab(nodes, "turtle1", members, 2, List.of(), Map.of(), 0, facts);
         var condition = new StepCondition(StepCondition.When.NOW, new Clauses(clauses), "No.", Optional.empty());
-        return new StepHistory(List.of(LessonObservation.of(0, lab)), new LessonPlaceholders(lab, Map.of()))
-                .unmet(List.of(condition));
+        var history = new StepHistory(List.of(LessonObservation.of(0, lab)), new LessonPlaceholders(lab, Map.of()));
+        return history.findUnmet(List.of(condition)).stream()
+                .map(history::explain)
+                .toList();
     }
 
     @Test

@@ -9,6 +9,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import turtlelab.classroom.lesson.engine.LessonState;
+import turtlelab.classroom.lesson.engine.StepVerdict;
 import turtlelab.classroom.lesson.format.LessonFixtures;
 
 class StepHistoryTest {
@@ -238,10 +240,11 @@ class StepHistoryTest {
                 .mapToObj(i -> "{ %s, else: no %d }".formatted(conditions[i], i))
                 .collect(Collectors.joining(", "));
         var question = check.contains("answered") ? "\n    question: { ask: Who }" : "";
-        return history.unmet(LessonFixtures.with(LessonFixtures.CONDITION + "]", check + "]" + question)
-                .parse()
-                .step(1)
-                .check());
+        var state = LessonState.initial(
+                LessonFixtures.with(LessonFixtures.CONDITION + "]", check + "]" + question)
+                        .parse(),
+                0);
+        return StepVerdict.grade(state, history, state.step().check()).unmet();
     }
 
     private static List<String> unmet(StepHistory history, String... conditions) {

@@ -1,19 +1,15 @@
-package turtlelab.labctl.teach.lesson;
+package turtlelab.classroom.lesson.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.slowmotion.Move;
 
 class UndoPlanTest {
@@ -32,20 +28,19 @@ class UndoPlanTest {
         "DROP RESUME COMMAND RESUME, 1"
     })
     void theLastCommandIsTakenBackWhole(String moves, int kept) {
-        assertThat(UndoPlan.of(parse(moves)).orElseThrow().kept()).hasSize(kept);
+        assertThat(UndoPlan.ofLastCommand(parse(moves)).orElseThrow().kept()).hasSize(kept);
     }
 
     @Test
     void goingToTheNextStepIsNoMove() {
-        assertThat(UndoPlan.of(parse("STEP STEP"))).isEmpty();
+        assertThat(UndoPlan.ofLastCommand(parse("STEP STEP"))).isEmpty();
     }
 
     @Test
-    void aFullLogIsNotTakenForAnEmptyOne(@TempDir Path directory) throws IOException {
-        var folder = new LabFolder(directory);
-        assertThatThrownBy(() -> UndoPlan.require(folder)).hasMessageContaining("no move to undo");
-        Files.createDirectories(folder.moves().getParent());
-        Files.writeString(folder.moves(), " ".repeat(2 << 20));
-        assertThatThrownBy(() -> UndoPlan.require(folder)).hasMessageContaining("too many moves");
+    void aFullLogIsNotTakenForAnEmptyOne() {
+        assertThatThrownBy(() -> MoveHistory.NONE.planUndo(OptionalInt.empty()))
+                .hasMessageContaining("no move to undo");
+        assertThatThrownBy(() -> MoveHistory.TOO_LONG.planUndo(OptionalInt.empty()))
+                .hasMessageContaining("too many moves");
     }
 }

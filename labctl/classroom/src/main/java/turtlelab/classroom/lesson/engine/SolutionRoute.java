@@ -1,4 +1,4 @@
-package turtlelab.labctl.teach.lesson;
+package turtlelab.classroom.lesson.engine;
 
 import java.util.ArrayList;
 import java.util.HashMap;

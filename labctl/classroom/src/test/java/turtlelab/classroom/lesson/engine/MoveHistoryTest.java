@@ -1,4 +1,4 @@
-package turtlelab.labctl.teach.lesson;
+package turtlelab.classroom.lesson.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -90,9 +91,9 @@ class MoveHistoryTest {
     void anyMoveUpToTheResumptionOfTimeCanBeTakenBack() throws Exception {
         var history = new MoveHistory(
                 List.of(TIMEOUT, STEP, FIRST, new Move(Move.Kind.RESUME, List.of(), Map.of(), false), TIMEOUT));
-        assertThat(history.planUndo(2).kept()).containsExactly(TIMEOUT, STEP);
-        assertThatThrownBy(() -> history.planUndo(4)).hasMessageContaining("no move 4");
-        assertThatThrownBy(() -> history.planUndo(0)).hasMessageContaining("no move 0");
+        assertThat(history.planUndo(OptionalInt.of(2)).kept()).containsExactly(TIMEOUT, STEP);
+        assertThatThrownBy(() -> history.planUndo(OptionalInt.of(4))).hasMessageContaining("no move 4");
+        assertThatThrownBy(() -> history.planUndo(OptionalInt.of(0))).hasMessageContaining("no move 0");
     }
 
     @Test

@@ -1,4 +1,4 @@
-package turtlelab.labctl.teach.canary;
+package turtlelab.classroom.incident;
 
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
@@ -21,7 +21,7 @@ public record ShopOrder(int number, long at, String node, long millis) {
     private static final List<String> GOODS = List.of("kelp", "lettuce", "shrimp", "dandelion");
     private static final Pattern LINE = Pattern.compile(PREFIX + "([0-9]{1,9}) \\S+ (\\S+) (\\S+) ([0-9]{1,9})ms");
 
-    static String key(int number) {
+    public static String key(int number) {
         return String.format(Locale.ROOT, "%s%05d", PREFIX, number);
     }
 
@@ -29,7 +29,7 @@ public record ShopOrder(int number, long at, String node, long millis) {
         return key(number);
     }
 
-    static String value(int number) {
+    public static String value(int number) {
         return (number % 9 + 1) + "x" + GOODS.get(number % GOODS.size());
     }
 
@@ -37,16 +37,16 @@ public record ShopOrder(int number, long at, String node, long millis) {
         return value(number);
     }
 
-    boolean isIn(Map<String, String> keys) {
+    public boolean isIn(Map<String, String> keys) {
         return value().equals(keys.get(key()));
     }
 
-    String line() {
+    public String line() {
         return "%s %s %s %s %sms".formatted(key(), value(), Instant.ofEpochMilli(at), node, millis);
     }
 
     /** Empty for a partly written or malformed line. */
-    static Optional<ShopOrder> parse(String line) {
+    public static Optional<ShopOrder> parse(String line) {
         var parts = LINE.matcher(line);
         try {
             return parts.matches() ? Optional.of(of(parts)) : Optional.empty();

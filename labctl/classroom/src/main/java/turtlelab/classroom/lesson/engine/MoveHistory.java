@@ -1,24 +1,27 @@
-package turtlelab.labctl.teach.lesson;
+package turtlelab.classroom.lesson.engine;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.stream.IntStream;
 import turtlelab.classroom.event.LabEvent;
 import turtlelab.classroom.lesson.LessonStep;
 import turtlelab.common.text.Printable;
 import turtlelab.drivers.exec.LabException;
-import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.slowmotion.Move;
-import turtlelab.labctl.slowmotion.MoveLog;
 
-/** The moves in a paused lesson's lab, as the participant sees them: numbered from 1, without the markers. */
-public record MoveHistory(List<Move> moves) {
+/**
+ * The moves in a paused lesson's lab, as the participant sees them: numbered from 1, without the markers.
+ *
+ * @param isTooLong whether the lab has had more moves than its log holds, so that none can be repeated
+ */
+public record MoveHistory(List<Move> moves, boolean isTooLong) {
+    public static final MoveHistory NONE = new MoveHistory(List.of());
+    public static final MoveHistory TOO_LONG = new MoveHistory(List.of(), true);
 
-    /** Reads the lab's moves; none if there are too many to repeat. */
-    public static MoveHistory read(LabFolder folder) {
-        var log = new MoveLog(folder.moves());
-        return new MoveHistory(log.isFull() ? List.of() : log.read());
+    public MoveHistory(List<Move> moves) {
+        this(moves, false);
     }
 
     /** The moves that can be taken back. Running time cannot be repeated, so its start is the last of them. */
@@ -35,8 +38,36 @@ public record MoveHistory(List<Move> moves) {
         return all;
     }
 
-    /** The plan that takes back the move of this number and all later ones. */
-    UndoPlan planUndo(int number) {
+    /** A phrase for what an undo without a number would take back; empty if there is no move. */
+    public Optional<String> describeLast() {
+        return UndoPlan.ofLastCommand(moves).map(UndoPlan::describe);
+    }
+
+    /**
+     * Plans to take back the move of this number and all later ones, or else the last command or click.
+     *
+     * @throws LabException with the reason why that is not possible
+     */
+    public UndoPlan planUndo(OptionalInt from) {
+        var plan = from.isPresent() ? planUndoFrom(from.getAsInt()) : planUndoOfLast();
+        var made = plan.kept().stream().filter(Move::isMade).toList();
+        for (int i = 0; i < made.size(); i++) {
+            if (made.get(i).lacksInput()) {
+                var message = "move %d cannot be repeated, since its input is not stored:"
+                        + " run `labctl lesson undo --from %d`";
+                throw LabException.refused(message.formatted(i + 1, i + 1));
+            }
+        }
+        return plan;
+    }
+
+    private UndoPlan planUndoOfLast() {
+        var reason = isTooLong ? "this lab has too many moves to repeat" : "there is no move to undo";
+        return UndoPlan.ofLastCommand(moves)
+                .orElseThrow(() -> LabException.refused(reason + ": `labctl lesson retry` begins the step again"));
+    }
+
+    private UndoPlan planUndoFrom(int number) {
         if (number < 1 || number > listUndoable().size()) {
             throw LabException.invalid(
                     "there is no move %d to undo: see `labctl lesson undo --list`".formatted(number));
@@ -48,7 +79,7 @@ public record MoveHistory(List<Move> moves) {
     }
 
     /** The first move that none of the step's solutions makes. Before it, the step could still be finished. */
-    Optional<LabEvent.UndoableMove> findDeparture(LessonStep step) {
+    public Optional<LabEvent.UndoableMove> findDeparture(LessonStep step) {
         var own = ofCurrentStep();
         int followed = Math.max(
                 follow(step, LessonStep.Variant.SOLVE).moves(),
@@ -58,7 +89,7 @@ public record MoveHistory(List<Move> moves) {
     }
 
     /** The messages that the solution moves next, by line; none once the participant has left it. */
-    List<LabEvent.MessagePattern> listNextMessages(LessonStep step) {
+    public List<LabEvent.MessagePattern> listNextMessages(LessonStep step) {
         var position = follow(step, LessonStep.Variant.SOLVE);
         var next = new ArrayList<LabEvent.MessagePattern>();
         for (var leg : position.rest()) {
