@@ -130,11 +130,11 @@
       <!-- For installed packages; a checkout reads the folder itself. -->
       <resource>
         <directory>../lessons</directory>
-        <targetPath>turtlelab/labctl/teach/lesson/lessons</targetPath>
+        <targetPath>turtlelab/classroom/store/lessons</targetPath>
       </resource>
       <resource>
         <directory>../incidents</directory>
-        <targetPath>turtlelab/labctl/teach/lesson/incidents</targetPath>
+        <targetPath>turtlelab/classroom/store/incidents</targetPath>
       </resource>
     </resources>
     <plugins>

@@ -78,8 +78,13 @@ public record PackageLayers(String module, JavaClasses classes, List<List<String
         return classes.stream().map(this::area).filter(area -> !area.isEmpty());
     }
 
+    /** A class belongs to its top-level package, unless the layers list a package below that. */
     private String area(JavaClass type) {
         var name = type.getPackageName();
-        return name.startsWith(module) ? name.substring(module.length()).split("\\.", 2)[0] : "";
+        if (!name.startsWith(module)) {
+            return "";
+        }
+        var path = name.substring(module.length());
+        return topDown.stream().anyMatch(it -> it.contains(path)) ? path : path.split("\\.", 2)[0];
     }
 }

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import turtlelab.classroom.lesson.run.LessonAotTraining;
 import turtlelab.classroom.web.PageServer;
 import turtlelab.common.client.ClientConfig;
 import turtlelab.common.client.ClientCredentials;
@@ -25,7 +26,6 @@ import turtlelab.labctl.lab.LabFile;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.render.ExitCodes;
-import turtlelab.labctl.teach.lesson.LessonTraining;
 
 /**
  * The training run that executes the most common commands in a temporary folder. The classes it
@@ -117,7 +117,7 @@ public final class LabctlAotTraining {
             var lab = LiveLab.on(LabFile.read(file), LabFolder.beside(file));
             lab.folder().record(lab.spec());
             if (withLesson) {
-                LessonTraining.begin(lab, labctl.session().context().programLocator());
+                LessonAotTraining.begin(lab, labctl.session().context().programLocator());
                 run("lesson show");
                 expect(ExitCodes.CHECK_FAILED, "lesson check");
             }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
+import turtlelab.classroom.lesson.run.CommandCapture;
 import turtlelab.labctl.fault.FaultStore;
 import turtlelab.labctl.lab.CommandLog;
 import turtlelab.labctl.lab.LabFile;
@@ -14,7 +15,6 @@ import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.LabSpec;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.provider.CliSession;
-import turtlelab.labctl.teach.lesson.CommandCapture;
 
 /** A wrapper that runs a command, and records it if a lesson or an incident needs that. */
 final class CommandRecorder {

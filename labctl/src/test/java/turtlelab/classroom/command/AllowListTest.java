@@ -14,11 +14,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import turtlelab.classroom.console.TypedCommand;
+import turtlelab.classroom.console.TypedCommandParser;
+import turtlelab.classroom.store.BuiltInLessons;
 import turtlelab.etcdctl.EtcdctlLine;
 import turtlelab.labctl.lab.ProgramLocator;
-import turtlelab.labctl.teach.console.TypedCommand;
-import turtlelab.labctl.teach.console.TypedCommandParser;
-import turtlelab.labctl.teach.lesson.BuiltInLessons;
 
 /** Tests of the command box's allow list, against the programs' own parsers. */
 class AllowListTest {

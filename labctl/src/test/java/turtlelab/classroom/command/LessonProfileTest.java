@@ -16,8 +16,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import turtlelab.classroom.lesson.format.LessonCatalog;
 import turtlelab.classroom.lesson.format.LessonCommands;
 import turtlelab.classroom.lesson.format.RawLesson;
+import turtlelab.classroom.store.BuiltInLessons;
 import turtlelab.labctl.lab.ProgramLocator;
-import turtlelab.labctl.teach.lesson.BuiltInLessons;
 
 class LessonProfileTest {
     @ParameterizedTest

@@ -1,7 +1,5 @@
 package turtlelab.labctl.architecture;
 
-import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
-
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.library.dependencies.SlicesRuleDefinition;
 import java.util.List;
@@ -17,7 +15,6 @@ class ArchitectureTest implements LayeringRules {
                     List.of("aot"),
                     List.of("cli"),
                     List.of("teach"),
-                    List.of("slowmotion"),
                     List.of("bench", "check", "compare", "doctor", "install", "quorum", "scenario"),
                     List.of("dns", "discovery", "join", "auto"),
                     List.of("provider", "timeline"),
@@ -52,13 +49,5 @@ class ArchitectureTest implements LayeringRules {
     @Test
     void theSchemaIsAlsoUsedToDecodeClientTraffic() {
         LAYERS.only(List.of("bench", "aot", "fault.traffic"), "turtlelab.api..").check(LAYERS.classes());
-    }
-
-    @Test
-    void theClassroomPackagesHaveNoCycles() {
-        slices().matching("turtlelab.labctl.teach.(*)..")
-                .should()
-                .beFreeOfCycles()
-                .check(LAYERS.classes());
     }
 }

@@ -18,10 +18,10 @@ import turtlelab.classroom.room.roster.LessonOutline;
 import turtlelab.classroom.room.roster.RoomRoster;
 import turtlelab.classroom.room.roster.RosterCsv;
 import turtlelab.classroom.room.roster.RosterStore;
+import turtlelab.classroom.slowmotion.MoveLog;
 import turtlelab.common.base.Json;
 import turtlelab.features.fixture.GoldenFiles;
 import turtlelab.labctl.lab.LabFolder;
-import turtlelab.labctl.slowmotion.MoveLog;
 
 /**
  * A class as version 0.4.0 stored it. Ada has finished one lesson and solved the first step of another, and Bo, whose

@@ -34,6 +34,9 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import turtlelab.classroom.event.LabEvent;
 import turtlelab.classroom.event.LabEventSource;
 import turtlelab.classroom.journal.EventJournal;
+import turtlelab.classroom.slowmotion.RaftEventSources;
+import turtlelab.classroom.slowmotion.TimeController;
+import turtlelab.classroom.view.source.LabMonitor;
 import turtlelab.common.base.ChangeSignal;
 import turtlelab.common.base.Deadline;
 import turtlelab.common.base.TestTimeouts;
@@ -62,9 +65,6 @@ import turtlelab.labctl.lab.status.ClusterProbe;
 import turtlelab.labctl.lab.status.NodeReport;
 import turtlelab.labctl.render.ProgressReporter;
 import turtlelab.labctl.setting.LabSettings;
-import turtlelab.labctl.slowmotion.RaftEventSources;
-import turtlelab.labctl.slowmotion.TimeController;
-import turtlelab.labctl.teach.view.source.LabMonitor;
 
 /** Tests on three real nodes whose clock is slowed, paused and stepped manually. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

@@ -9,13 +9,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
+import turtlelab.classroom.slowmotion.TimeController;
 import turtlelab.common.base.Json;
 import turtlelab.common.labclock.RaftStatusReport;
 import turtlelab.labctl.cli.Labctl;
 import turtlelab.labctl.fault.relay.MessageEvent;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.provider.LabFinder;
-import turtlelab.labctl.slowmotion.TimeController;
 
 /** A participant in a paused lesson. Once the step is done, each further move does nothing. */
 final class LessonPlayer {

@@ -16,9 +16,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import turtlelab.classroom.lesson.Lesson;
+import turtlelab.classroom.store.BuiltInLessons;
 import turtlelab.common.fixture.LongTags;
 import turtlelab.labctl.lab.ProgramLocator;
-import turtlelab.labctl.teach.lesson.BuiltInLessons;
 
 /**
  * Tests that no paused lesson has a silent dead end. After random moves, either the lesson announces a dead end that

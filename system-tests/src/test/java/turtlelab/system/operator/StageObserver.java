@@ -11,11 +11,11 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import turtlelab.classroom.event.LabEvent;
 import turtlelab.classroom.journal.EventJournal;
+import turtlelab.classroom.view.source.LabChanges;
+import turtlelab.classroom.view.source.LabMonitor;
 import turtlelab.common.base.Clock;
 import turtlelab.labctl.cli.Labctl;
 import turtlelab.labctl.provider.LabFinder;
-import turtlelab.labctl.teach.view.source.LabChanges;
-import turtlelab.labctl.teach.view.source.LabMonitor;
 
 /** A view of a lesson's labs that checks the times by which the page orders its arrows. */
 final class StageObserver implements AutoCloseable {

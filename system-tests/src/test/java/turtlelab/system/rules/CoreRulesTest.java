@@ -22,6 +22,8 @@ import turtlelab.classroom.action.CommandConsole;
 import turtlelab.classroom.command.CommandInterpreter;
 import turtlelab.classroom.command.LessonScope;
 import turtlelab.classroom.host.SeatDirectory;
+import turtlelab.classroom.lesson.run.CapturingInvoker;
+import turtlelab.classroom.lesson.run.ExerciseEnvironment;
 import turtlelab.common.client.LivenessProbe;
 import turtlelab.drivers.api.Driver;
 import turtlelab.drivers.exec.Shell;
@@ -30,8 +32,6 @@ import turtlelab.labctl.fault.MachineReset;
 import turtlelab.labctl.lab.LabSpec;
 import turtlelab.labctl.lab.NodeData;
 import turtlelab.labctl.lab.status.LabStatus;
-import turtlelab.labctl.teach.lesson.CapturingInvoker;
-import turtlelab.labctl.teach.lesson.LessonHost;
 
 /** Tests that labctl and the step library go through the core. */
 class CoreRulesTest {
@@ -152,7 +152,7 @@ class CoreRulesTest {
                 .or()
                 .implement(CommandConsole.class)
                 .should()
-                .resideOutsideOfPackage("turtlelab.labctl.teach..")
+                .resideOutsideOfPackage("turtlelab.classroom..")
                 .check(CLASSES);
     }
 
@@ -160,10 +160,11 @@ class CoreRulesTest {
     void theHostedServerRunsCommandsOnlyInTheCommandBox() {
         noClasses()
                 .that()
-                .resideInAPackage("turtlelab.labctl.teach.host")
+                .resideInAPackage("turtlelab.classroom.seat")
                 .should()
                 .dependOnClassesThat()
-                .belongToAnyOf(CommandInterpreter.class, CapturingInvoker.class, LessonHost.CommandResult.class)
+                .belongToAnyOf(
+                        CommandInterpreter.class, CapturingInvoker.class, ExerciseEnvironment.CommandResult.class)
                 .check(CLASSES);
     }
 
@@ -195,7 +196,7 @@ class CoreRulesTest {
     void backgroundProcessesAreKilledThroughTheirDriver() {
         noClasses()
                 .that()
-                .resideInAPackage("turtlelab.labctl..")
+                .resideInAnyPackage("turtlelab.labctl..", "turtlelab.classroom..")
                 .should()
                 .callMethod(ProcessHandle.class, "destroyForcibly")
                 .check(CLASSES);

@@ -5,6 +5,7 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyP
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -15,16 +16,39 @@ import turtlelab.common.architecture.PackageLayers;
 class ArchitectureTest implements LayeringRules {
     private static final PackageLayers LAYERS = PackageLayers.of(
             "turtlelab.classroom.",
+            List.of("seat"),
+            List.of("agenda", "view"),
+            List.of("console"),
+            List.of("incident.run"),
+            List.of("lesson.run"),
+            List.of("store"),
+            List.of("incident.canary", "lesson.engine"),
             List.of("host"),
             List.of("page", "room"),
-            List.of("web", "lesson", "journal"),
+            List.of("web", "lesson", "journal", "slowmotion"),
             List.of("incident"),
             List.of("state", "action"),
-            List.of("event", "command"));
+            List.of("event", "command", "metrics"));
 
     @Override
     public PackageLayers layers() {
         return LAYERS;
+    }
+
+    /** The layers divide some top-level packages, so the cycles are looked for between single packages. */
+    @Test
+    @Override
+    public void packagesHaveNoCycles() {
+        slices().matching("turtlelab.classroom.(**)").should().beFreeOfCycles().check(LAYERS.classes());
+    }
+
+    @Test
+    void noClassUsesGrpcItself() {
+        noClasses()
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage("io.grpc..", "turtlelab.api..")
+                .check(LAYERS.classes());
     }
 
     @Test

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import turtlelab.classroom.store.IncidentStore;
 import turtlelab.common.base.Json;
 import turtlelab.labctl.cli.support.FaultPrinter;
 import turtlelab.labctl.cli.support.LabOptions;
@@ -22,7 +23,6 @@ import turtlelab.labctl.fault.schedule.ScriptCatalog;
 import turtlelab.labctl.provider.LabProvider;
 import turtlelab.labctl.render.ExitCodes;
 import turtlelab.labctl.render.TerminalTable;
-import turtlelab.labctl.teach.lesson.IncidentStore;
 
 /** {@code labctl fault list}. */
 @Command(

@@ -3,13 +3,13 @@ package turtlelab.labctl.cli.incident;
 import java.util.List;
 import turtlelab.classroom.incident.AttemptRecord;
 import turtlelab.classroom.incident.IncidentReport;
+import turtlelab.classroom.incident.run.IncidentEnvironment;
+import turtlelab.classroom.incident.run.IncidentSession;
+import turtlelab.classroom.store.IncidentStore;
 import turtlelab.common.base.Json;
 import turtlelab.labctl.cli.lesson.ExerciseFinder;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.cli.support.OptionValues;
-import turtlelab.labctl.teach.incident.IncidentHost;
-import turtlelab.labctl.teach.incident.IncidentSession;
-import turtlelab.labctl.teach.lesson.IncidentStore;
 
 /** A helper of the incident commands that finds the open incident and prints it. */
 record IncidentConsole(LabOptions options, boolean json) {
@@ -22,7 +22,7 @@ record IncidentConsole(LabOptions options, boolean json) {
     }
 
     IncidentSession session() {
-        return IncidentSession.of(IncidentHost.of(options.workspace()))
+        return IncidentSession.of(IncidentEnvironment.of(options.workspace()))
                 .orElseThrow(() -> OptionValues.invalid("no incident is open: " + nextSteps()));
     }
 
@@ -32,7 +32,7 @@ record IncidentConsole(LabOptions options, boolean json) {
     }
 
     void status() throws InterruptedException {
-        var session = IncidentSession.of(IncidentHost.of(options.workspace()));
+        var session = IncidentSession.of(IncidentEnvironment.of(options.workspace()));
         if (session.isEmpty()) {
             print(json ? "{ \"state\" : \"none\" }" : "No incident is open: " + nextSteps() + ".");
             return;

@@ -9,6 +9,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import turtlelab.classroom.incident.run.IncidentEnvironment;
+import turtlelab.classroom.incident.run.IncidentLauncher;
+import turtlelab.classroom.lesson.run.LabReplacementGuard;
+import turtlelab.classroom.store.IncidentStore;
+import turtlelab.classroom.store.LessonTarget;
+import turtlelab.classroom.store.ProgressStore;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.local.LocalDriver;
 import turtlelab.drivers.machine.MachineDriver;
@@ -22,12 +28,6 @@ import turtlelab.labctl.provider.LabProvider;
 import turtlelab.labctl.render.ExitCodes;
 import turtlelab.labctl.render.ProgressReporter;
 import turtlelab.labctl.setting.LabSettings;
-import turtlelab.labctl.teach.incident.IncidentHost;
-import turtlelab.labctl.teach.incident.IncidentLauncher;
-import turtlelab.labctl.teach.lesson.IncidentStore;
-import turtlelab.labctl.teach.lesson.LabReplacementGuard;
-import turtlelab.labctl.teach.lesson.LessonTarget;
-import turtlelab.labctl.teach.lesson.ProgressStore;
 
 /** {@code labctl incident start}. */
 @Command(
@@ -90,10 +90,10 @@ final class IncidentStartCommand implements Callable<Integer> {
             throw OptionValues.invalid("name an incident or pass --random, not both");
         }
         var existing = LabFinder.findIn(
-                IncidentHost.sessionIn(options.workspace(), options.folder())); // whatever its engine is
+                IncidentEnvironment.sessionIn(options.workspace(), options.folder())); // whatever its engine is
         var planned = plan(existing);
         new ToolOffer(options.session()).requireEtcd(planned.spec());
-        var host = IncidentHost.of(options.workspace(), planned);
+        var host = IncidentEnvironment.of(options.workspace(), planned);
         var chance = new SecureRandom();
         var launcher =
                 new IncidentLauncher(host, new LessonTarget(options.engineChoice(), hasMachines(planned)), chance);
@@ -120,7 +120,8 @@ final class IncidentStartCommand implements Callable<Integer> {
         return ExitCodes.OK;
     }
 
-    private static void clear(LiveLab lab, IncidentHost host, ProgressReporter progress) throws InterruptedException {
+    private static void clear(LiveLab lab, IncidentEnvironment host, ProgressReporter progress)
+            throws InterruptedException {
         if (hasMachines(lab)) {
             progress.note("Deleting the data on the machines.");
             DnsRegistration.of(lab).ifPresent(it -> it.unpublish(lab, progress));

@@ -8,16 +8,17 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import turtlelab.classroom.incident.run.IncidentEnvironment;
+import turtlelab.classroom.incident.run.IncidentLauncher;
+import turtlelab.classroom.incident.run.IncidentTester;
 import turtlelab.classroom.lesson.format.RawLesson;
+import turtlelab.classroom.store.LessonTarget;
 import turtlelab.labctl.cli.lesson.ExerciseFinder;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.cli.support.ToolOffer;
 import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.temporary.TemporaryLab;
 import turtlelab.labctl.render.ExitCodes;
-import turtlelab.labctl.teach.incident.IncidentHost;
-import turtlelab.labctl.teach.incident.IncidentLauncher;
-import turtlelab.labctl.teach.lesson.LessonTarget;
 
 /** {@code labctl incident test}. */
 @Command(
@@ -72,7 +73,7 @@ final class IncidentTestCommand implements Callable<Integer> {
                     .withSpec(options.engineChoice().applyTo(temporary.live().spec()));
             lab.prepare(_ -> {}); // a missing engine is an error, and no reason to skip
             var launcher = new IncidentLauncher(
-                    IncidentHost.of(options.workspace(), lab),
+                    IncidentEnvironment.of(options.workspace(), lab),
                     new LessonTarget(options.engineChoice(), false),
                     new SecureRandom());
             var obstacle = launcher.obstacle(incident);
@@ -80,7 +81,7 @@ final class IncidentTestCommand implements Callable<Integer> {
                 options.session().streams().out().println("skip   " + obstacle.get());
                 return true;
             }
-            failure = new IncidentSelfCheck(lab, launcher, transcript).firstFailure(incident);
+            failure = new IncidentTester(lab, launcher, transcript).firstFailure(incident);
         }
         var out = options.session().streams().out();
         if (verbose || failure.isPresent()) {

@@ -18,6 +18,12 @@ import turtlelab.classroom.lesson.engine.LessonEvent;
 import turtlelab.classroom.lesson.format.InvalidLessonException;
 import turtlelab.classroom.lesson.format.LessonCommands;
 import turtlelab.classroom.lesson.format.RawLesson;
+import turtlelab.classroom.lesson.run.CheckedStep;
+import turtlelab.classroom.lesson.run.LessonController;
+import turtlelab.classroom.lesson.run.LessonEnvironment;
+import turtlelab.classroom.lesson.run.LessonPrograms;
+import turtlelab.classroom.store.LessonTarget;
+import turtlelab.classroom.store.ProgressStore;
 import turtlelab.common.base.Json;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.local.LocalDriver;
@@ -27,12 +33,6 @@ import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.cli.support.ToolOffer;
 import turtlelab.labctl.provider.CliSession;
 import turtlelab.labctl.render.ExitCodes;
-import turtlelab.labctl.teach.lesson.LessonController;
-import turtlelab.labctl.teach.lesson.LessonPrograms;
-import turtlelab.labctl.teach.lesson.LessonSession;
-import turtlelab.labctl.teach.lesson.LessonTarget;
-import turtlelab.labctl.teach.lesson.ProgressStore;
-import turtlelab.labctl.teach.lesson.WorkspaceLessonHost;
 
 /** The base class of the {@code labctl lesson} commands. */
 abstract class BaseLessonCommand implements Callable<Integer> {
@@ -82,7 +82,7 @@ abstract class BaseLessonCommand implements Callable<Integer> {
     }
 
     /** The state of the running lesson, whose lab must exist. */
-    static LessonSession stateWithLab(LessonController runner) throws InterruptedException {
+    static CheckedStep stateWithLab(LessonController runner) throws InterruptedException {
         var state = currentState(runner);
         if (state.isLabMissing()) {
             throw OptionValues.invalid(state.unmet().getFirst());
@@ -94,8 +94,8 @@ abstract class BaseLessonCommand implements Callable<Integer> {
         return options.session();
     }
 
-    final WorkspaceLessonHost context() {
-        return new WorkspaceLessonHost(options.workspace());
+    final LessonEnvironment context() {
+        return new LessonEnvironment(options.workspace());
     }
 
     final ProgressStore store() {
@@ -107,7 +107,7 @@ abstract class BaseLessonCommand implements Callable<Integer> {
     }
 
     /** The state of the running lesson, freshly evaluated. */
-    static LessonSession currentState(LessonController runner) throws InterruptedException {
+    static CheckedStep currentState(LessonController runner) throws InterruptedException {
         return runner.checker()
                 .check()
                 .orElseThrow(() -> OptionValues.invalid("no lesson runs here:"
@@ -115,7 +115,7 @@ abstract class BaseLessonCommand implements Callable<Integer> {
     }
 
     /** Checks the step, and counts that as an attempt. */
-    static LessonSession check(LessonController runner) throws InterruptedException {
+    static CheckedStep check(LessonController runner) throws InterruptedException {
         return runner.checker().update(currentState(runner), new LessonEvent.CheckRequested());
     }
 
@@ -139,7 +139,7 @@ abstract class BaseLessonCommand implements Callable<Integer> {
     }
 
     /** The participant's progress as JSON. */
-    static String json(LessonSession state) {
+    static String json(CheckedStep state) {
         var all = new LinkedHashMap<String, Object>();
         all.put("lesson", state.lesson().name());
         all.put("step", state.progress().step());

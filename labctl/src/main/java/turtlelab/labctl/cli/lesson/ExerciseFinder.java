@@ -12,12 +12,12 @@ import turtlelab.classroom.lesson.format.InvalidLessonException;
 import turtlelab.classroom.lesson.format.LessonCatalog;
 import turtlelab.classroom.lesson.format.LessonCommands;
 import turtlelab.classroom.lesson.format.RawLesson;
+import turtlelab.classroom.store.BuiltInLessons;
 import turtlelab.common.base.Spelling;
 import turtlelab.common.base.UserLocale;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.provider.CliSession;
-import turtlelab.labctl.teach.lesson.BuiltInLessons;
 
 /**
  * A finder of the lessons or the incidents that an argument names: built in, in a folder, or in a

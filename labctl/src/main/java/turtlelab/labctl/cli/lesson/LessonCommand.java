@@ -2,8 +2,8 @@ package turtlelab.labctl.cli.lesson;
 
 import java.util.Optional;
 import picocli.CommandLine.Command;
+import turtlelab.classroom.lesson.run.LessonController;
 import turtlelab.labctl.render.ExitCodes;
-import turtlelab.labctl.teach.lesson.LessonController;
 
 /** {@code labctl lesson}. */
 @Command(

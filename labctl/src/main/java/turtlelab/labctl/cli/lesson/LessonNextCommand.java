@@ -3,9 +3,9 @@ package turtlelab.labctl.cli.lesson;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import turtlelab.classroom.lesson.engine.LessonEvent;
+import turtlelab.classroom.lesson.run.LessonController;
+import turtlelab.classroom.lesson.run.LessonPrograms;
 import turtlelab.labctl.render.ExitCodes;
-import turtlelab.labctl.teach.lesson.LessonController;
-import turtlelab.labctl.teach.lesson.LessonPrograms;
 
 /** {@code labctl lesson next}. */
 @Command(

@@ -3,8 +3,8 @@ package turtlelab.labctl.cli.lesson;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 import turtlelab.classroom.lesson.engine.LessonEvent;
+import turtlelab.classroom.lesson.run.LessonController;
 import turtlelab.labctl.render.ExitCodes;
-import turtlelab.labctl.teach.lesson.LessonController;
 
 /** {@code labctl lesson predict}. */
 @Command(

@@ -4,17 +4,17 @@ import java.util.Optional;
 import turtlelab.classroom.event.LabEvent;
 import turtlelab.classroom.lesson.LessonMarkdown;
 import turtlelab.classroom.lesson.LessonStep;
+import turtlelab.classroom.lesson.run.CheckedStep;
+import turtlelab.classroom.store.ProgressStore;
 import turtlelab.common.text.Printable;
 import turtlelab.labctl.provider.CliSession;
-import turtlelab.labctl.teach.lesson.LessonSession;
-import turtlelab.labctl.teach.lesson.ProgressStore;
 
 /** A printer of lessons for the terminal. Each output ends with the command to type next. */
 record LessonPrinter(CliSession session) {
     private static final int MAX_WIDTH = 88;
 
     /** Prints the step, with the hints requested so far. */
-    void show(LessonSession state) {
+    void show(CheckedStep state) {
         var lesson = state.lesson();
         var progress = state.progress();
         if (progress.step() == 1) {
@@ -49,7 +49,7 @@ record LessonPrinter(CliSession session) {
         }
     }
 
-    static String position(LessonSession state) {
+    static String position(CheckedStep state) {
         var progress = state.progress();
         return "%s, step %d of %d: %s"
                 .formatted(
@@ -81,7 +81,7 @@ record LessonPrinter(CliSession session) {
     }
 
     /** Prints the result of a check: the outcome, or the first or all that is missing. */
-    void feedback(LessonSession state, boolean all) {
+    void feedback(CheckedStep state, boolean all) {
         if (state.progress().met()) {
             completed(state);
             return;
@@ -94,14 +94,14 @@ record LessonPrinter(CliSession session) {
     }
 
     /** Prints the outcome of a completed step, and how to continue. */
-    void completed(LessonSession state) {
+    void completed(CheckedStep state) {
         outcome(state);
         line("");
         print("Go on with `labctl lesson next`.");
     }
 
     /** Prints only the outcome of a completed step. */
-    void outcome(LessonSession state) {
+    void outcome(CheckedStep state) {
         print(position(state) + (state.isRecorded() ? ". Recorded: there is no etcd here." : ". Done."));
         state.result().ifPresent(this::print);
         state.prediction().ifPresent(this::printAnswer);

@@ -2,9 +2,9 @@ package turtlelab.labctl.cli.lesson;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import turtlelab.classroom.lesson.run.LessonController;
 import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.render.ExitCodes;
-import turtlelab.labctl.teach.lesson.LessonController;
 
 /** {@code labctl lesson reset}. */
 @Command(

@@ -4,9 +4,9 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import turtlelab.classroom.lesson.run.LessonController;
 import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.render.ExitCodes;
-import turtlelab.labctl.teach.lesson.LessonController;
 
 /** {@code labctl lesson retry}. */
 @Command(

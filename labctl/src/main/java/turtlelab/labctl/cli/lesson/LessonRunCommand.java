@@ -3,9 +3,9 @@ package turtlelab.labctl.cli.lesson;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
+import turtlelab.classroom.lesson.run.LessonController;
 import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.render.ExitCodes;
-import turtlelab.labctl.teach.lesson.LessonController;
 
 /** {@code labctl lesson run}. */
 @Command(

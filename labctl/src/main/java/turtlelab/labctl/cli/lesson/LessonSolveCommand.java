@@ -6,9 +6,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import turtlelab.classroom.lesson.LessonStep;
 import turtlelab.classroom.lesson.engine.LessonEvent;
+import turtlelab.classroom.lesson.run.LessonController;
 import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.render.ExitCodes;
-import turtlelab.labctl.teach.lesson.LessonController;
 
 /** {@code labctl lesson solve}. */
 @Command(

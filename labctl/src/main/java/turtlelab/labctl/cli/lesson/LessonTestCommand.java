@@ -14,13 +14,13 @@ import turtlelab.classroom.lesson.Lesson;
 import turtlelab.classroom.lesson.format.LessonCommands;
 import turtlelab.classroom.lesson.format.LessonTextLinter;
 import turtlelab.classroom.lesson.format.RawLesson;
+import turtlelab.classroom.lesson.run.LessonPrograms;
+import turtlelab.classroom.lesson.run.LessonTester;
 import turtlelab.drivers.exec.CtrlCHandler;
 import turtlelab.drivers.exec.FileTree;
 import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.lab.LabFile;
 import turtlelab.labctl.render.ExitCodes;
-import turtlelab.labctl.teach.lesson.LessonPrograms;
-import turtlelab.labctl.teach.lesson.LessonVerifier;
 
 /** {@code labctl lesson test}. */
 @Command(
@@ -108,7 +108,7 @@ final class LessonTestCommand extends BaseLessonCommand {
         var folder = Files.createTempDirectory("lesson").toRealPath();
         Files.writeString(folder.resolve(LabFile.NAME), "nodes: 3\n");
         long began = context.time().nanos();
-        var tester = new LessonVerifier(
+        var tester = new LessonTester(
                 args -> context.runIn(folder, args, ""),
                 verbose ? printer()::line : _ -> {},
                 stage -> context.showProgress(name + ": " + stage));

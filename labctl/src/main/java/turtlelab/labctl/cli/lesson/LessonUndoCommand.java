@@ -4,8 +4,8 @@ import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+import turtlelab.classroom.lesson.run.LessonController;
 import turtlelab.labctl.render.ExitCodes;
-import turtlelab.labctl.teach.lesson.LessonController;
 
 /** {@code labctl lesson undo}. */
 @Command(

@@ -11,6 +11,8 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import turtlelab.classroom.agenda.AgendaCheck;
+import turtlelab.classroom.agenda.AgendaPlan;
 import turtlelab.common.base.Json;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.cli.support.LabctlVersion;
@@ -22,8 +24,6 @@ import turtlelab.labctl.doctor.report.ReportFile;
 import turtlelab.labctl.lab.preflight.Diagnostic;
 import turtlelab.labctl.lab.preflight.ResourceCheck;
 import turtlelab.labctl.render.ExitCodes;
-import turtlelab.labctl.teach.agenda.AgendaCheck;
-import turtlelab.labctl.teach.agenda.AgendaPlan;
 
 /** {@code labctl doctor}. */
 @Command(

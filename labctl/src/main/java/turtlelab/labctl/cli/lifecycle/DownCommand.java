@@ -5,6 +5,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import turtlelab.classroom.store.IncidentStore;
 import turtlelab.drivers.local.OrphanedNodes;
 import turtlelab.labctl.cli.support.DurationConverter;
 import turtlelab.labctl.cli.support.LabOptions;
@@ -12,7 +13,6 @@ import turtlelab.labctl.dns.DnsRegistration;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.provider.LabProvider;
 import turtlelab.labctl.render.ExitCodes;
-import turtlelab.labctl.teach.lesson.IncidentStore;
 
 /** {@code labctl down}. */
 @Command(

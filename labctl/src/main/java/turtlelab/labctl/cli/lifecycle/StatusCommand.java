@@ -7,6 +7,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import turtlelab.classroom.slowmotion.RuleSwitch;
+import turtlelab.classroom.slowmotion.SlowMotionMessages;
 import turtlelab.common.labclock.ClockSpeed;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.labctl.cli.support.FaultPrinter;
@@ -18,8 +20,6 @@ import turtlelab.labctl.lab.kube.KubeControlPlane;
 import turtlelab.labctl.lab.status.ClusterProbe;
 import turtlelab.labctl.lab.status.LabStatus;
 import turtlelab.labctl.render.ExitCodes;
-import turtlelab.labctl.slowmotion.RuleSwitch;
-import turtlelab.labctl.slowmotion.SlowMotionMessages;
 
 /** {@code labctl status}. */
 @Command(

@@ -2,6 +2,7 @@ package turtlelab.labctl.cli.room;
 
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Mixin;
+import turtlelab.classroom.agenda.AgendaPlan;
 import turtlelab.classroom.room.message.SeatMessage;
 import turtlelab.classroom.room.trainer.RoomFolder;
 import turtlelab.classroom.room.trainer.TrainerCommand;
@@ -11,7 +12,6 @@ import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.render.ExitCodes;
-import turtlelab.labctl.teach.agenda.AgendaPlan;
 
 /** The base class of the room commands: finds their folder, and maps rejections to errors. */
 abstract class BaseRoomCommand implements Callable<Integer> {

@@ -16,6 +16,8 @@ import picocli.CommandLine.Option;
 import turtlelab.classroom.host.ClassServer;
 import turtlelab.classroom.room.message.LinkQrCode;
 import turtlelab.classroom.room.message.RoomAddress;
+import turtlelab.classroom.seat.HostSettings;
+import turtlelab.classroom.seat.SeatHost;
 import turtlelab.common.tls.TlsFileException;
 import turtlelab.common.tls.TlsFiles;
 import turtlelab.drivers.exec.LabException;
@@ -25,8 +27,6 @@ import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.lab.ProgramLocator;
 import turtlelab.labctl.lab.Seat;
 import turtlelab.labctl.provider.CliSession;
-import turtlelab.labctl.teach.host.HostSettings;
-import turtlelab.labctl.teach.host.SeatHost;
 
 /** The options of a machine that hosts seats, and the start of its server. */
 final class HostingOptions {

@@ -7,15 +7,15 @@ import java.util.List;
 import java.util.Optional;
 import turtlelab.classroom.command.LabWorkspace;
 import turtlelab.classroom.event.LabEvent;
+import turtlelab.classroom.incident.run.IncidentEventSource;
 import turtlelab.classroom.lesson.LessonProgress;
 import turtlelab.classroom.room.message.SeatDetails;
 import turtlelab.classroom.room.message.SeatMessage;
 import turtlelab.classroom.room.participant.RoomParticipant;
+import turtlelab.classroom.store.ProgressStore;
 import turtlelab.labctl.cli.support.LabctlVersion;
 import turtlelab.labctl.lab.Seat;
 import turtlelab.labctl.render.ExitCodes;
-import turtlelab.labctl.teach.incident.IncidentSource;
-import turtlelab.labctl.teach.lesson.ProgressStore;
 
 /** An adapter that exposes this lab's lesson and incident to a room. */
 final class LessonParticipant implements RoomParticipant {
@@ -55,7 +55,7 @@ final class LessonParticipant implements RoomParticipant {
                         .orElse(""),
                 progress.map(it -> it.here().chosen()).orElse(0),
                 store.finished(),
-                new IncidentSource(workspace.folder())
+                new IncidentEventSource(workspace.folder())
                         .current().map(LessonParticipant::result).stream().toList(),
                 "",
                 progress.isPresent() && store.isAtDeadEnd());

@@ -9,9 +9,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import turtlelab.classroom.incident.run.IncidentEventSource;
 import turtlelab.classroom.room.participant.RoomMembership;
 import turtlelab.classroom.room.participant.SeatFolder;
 import turtlelab.classroom.room.trainer.RoomFolder;
+import turtlelab.classroom.store.ProgressStore;
 import turtlelab.drivers.exec.FileTree;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.local.DetachedProcess;
@@ -19,8 +21,6 @@ import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.lab.ChildJvm;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.render.ErrorPrinter;
-import turtlelab.labctl.teach.incident.IncidentSource;
-import turtlelab.labctl.teach.lesson.ProgressStore;
 
 /**
  * The background process that keeps a participant's seat up to date. Its files are in {@code
@@ -75,7 +75,8 @@ public final class RoomAgent {
     /** A lesson drops the trainer's notice itself when it starts. */
     private void dropAcceptedOffer() {
         var store = new ProgressStore(lab);
-        var open = new IncidentSource(lab).current().filter(it -> it.ended().isEmpty());
+        var open =
+                new IncidentEventSource(lab).current().filter(it -> it.ended().isEmpty());
         if (open.isPresent() && store.notice().orElse("").matches("(?s).*`labctl incident start [^`]*`")) {
             store.dropNotice();
         }

@@ -7,8 +7,8 @@ import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import turtlelab.classroom.room.participant.RoomMembership;
+import turtlelab.classroom.store.ProgressStore;
 import turtlelab.common.base.Json;
-import turtlelab.labctl.teach.lesson.ProgressStore;
 
 /** {@code labctl room}. */
 @Command(

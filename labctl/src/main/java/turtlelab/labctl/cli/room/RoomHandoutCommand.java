@@ -6,8 +6,8 @@ import java.nio.file.Files;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
+import turtlelab.classroom.agenda.HandoutWriter;
 import turtlelab.common.text.AtomicFile;
-import turtlelab.labctl.teach.agenda.HandoutWriter;
 
 /** {@code labctl room handout}. */
 @Command(

@@ -7,11 +7,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import turtlelab.classroom.agenda.AgendaPlan;
 import turtlelab.classroom.room.message.RoomAddress;
 import turtlelab.classroom.room.participant.RoomMembership;
 import turtlelab.drivers.exec.CtrlCHandler;
 import turtlelab.labctl.cli.support.OptionValues;
-import turtlelab.labctl.teach.agenda.AgendaPlan;
 
 /** {@code labctl room host}. */
 @Command(

@@ -5,9 +5,9 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
+import turtlelab.classroom.agenda.KitWriter;
 import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.render.SizeFormat;
-import turtlelab.labctl.teach.agenda.KitWriter;
 
 /** {@code labctl room kit}. */
 @Command(

@@ -9,6 +9,8 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import turtlelab.classroom.agenda.AgendaPlan;
+import turtlelab.classroom.agenda.LessonPlans;
 import turtlelab.classroom.room.message.RoomAddress;
 import turtlelab.classroom.room.roster.RoomRoster;
 import turtlelab.classroom.room.roster.RosterStore;
@@ -18,7 +20,6 @@ import turtlelab.drivers.exec.CtrlCHandler;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.cli.view.BrowserOpener;
-import turtlelab.labctl.teach.agenda.AgendaPlan;
 
 /** {@code labctl room serve}. */
 @Command(

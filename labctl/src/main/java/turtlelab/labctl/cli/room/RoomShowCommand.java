@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+import turtlelab.classroom.agenda.LessonPlans;
 import turtlelab.classroom.room.roster.PredictionTally;
 import turtlelab.classroom.room.roster.RoomRoster;
 import turtlelab.classroom.room.roster.RosterCsv;

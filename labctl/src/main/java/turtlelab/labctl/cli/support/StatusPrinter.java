@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import turtlelab.classroom.slowmotion.RuleSwitch;
 import turtlelab.common.base.Json;
 import turtlelab.common.client.NodeStatus;
 import turtlelab.common.labclock.ClockSpeed;
@@ -30,7 +31,6 @@ import turtlelab.labctl.render.AnsiColours;
 import turtlelab.labctl.render.SizeFormat;
 import turtlelab.labctl.render.Terminal;
 import turtlelab.labctl.render.TerminalTable;
-import turtlelab.labctl.slowmotion.RuleSwitch;
 
 /** A formatter of a lab's status, as a table or as JSON. */
 public final class StatusPrinter {

@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import picocli.CommandLine.Option;
+import turtlelab.classroom.slowmotion.MessageSelector;
 import turtlelab.common.labclock.MessageKinds;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.fault.NodeSelector;
-import turtlelab.labctl.slowmotion.MessageSelector;
 
 /** The options of {@code labctl time} that select held messages. */
 final class MessageOptions {

@@ -10,13 +10,13 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import turtlelab.classroom.slowmotion.TimeController;
 import turtlelab.common.labclock.ClockSpeed;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.cli.support.NodeArguments;
 import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.fault.NodeSelector;
 import turtlelab.labctl.render.ExitCodes;
-import turtlelab.labctl.slowmotion.TimeController;
 
 /** {@code labctl time}. */
 @Command(

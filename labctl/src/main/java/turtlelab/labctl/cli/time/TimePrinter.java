@@ -3,14 +3,14 @@ package turtlelab.labctl.cli.time;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.util.ArrayList;
 import java.util.List;
+import turtlelab.classroom.slowmotion.RuleSwitch;
+import turtlelab.classroom.slowmotion.SlowMotionMessages;
 import turtlelab.common.base.Json;
 import turtlelab.common.labclock.ClockSpeed;
 import turtlelab.common.labclock.MessageKinds;
 import turtlelab.labctl.fault.relay.MessageEvent;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.render.TerminalTable;
-import turtlelab.labctl.slowmotion.RuleSwitch;
-import turtlelab.labctl.slowmotion.SlowMotionMessages;
 
 /**
  * A formatter of a lab's time mode and held messages, as text or as JSON.

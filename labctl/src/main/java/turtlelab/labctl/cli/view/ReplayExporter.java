@@ -8,12 +8,12 @@ import java.time.Duration;
 import java.util.Optional;
 import turtlelab.classroom.journal.RunRecording;
 import turtlelab.classroom.page.ReplayPage;
+import turtlelab.classroom.store.ProgressStore;
+import turtlelab.classroom.view.ViewSession;
 import turtlelab.common.text.AtomicFile;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.cli.support.OptionValues;
-import turtlelab.labctl.teach.lesson.ProgressStore;
-import turtlelab.labctl.teach.view.ViewSession;
 
 /** The writer of {@code labctl view --export}. */
 record ReplayExporter(LabOptions options) {

@@ -17,11 +17,11 @@ import turtlelab.classroom.event.LabEvent;
 import turtlelab.classroom.event.TimedEvent;
 import turtlelab.classroom.journal.EventJournal;
 import turtlelab.classroom.state.ViewTable;
+import turtlelab.classroom.view.ViewSession;
 import turtlelab.common.text.Printable;
 import turtlelab.labctl.provider.CliSession;
 import turtlelab.labctl.render.Terminal;
 import turtlelab.labctl.render.TerminalTable;
-import turtlelab.labctl.teach.view.ViewSession;
 
 /**
  * A live view for the terminal: a table that is redrawn in place, or one line per event if the

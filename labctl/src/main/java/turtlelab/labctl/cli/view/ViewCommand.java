@@ -12,15 +12,15 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import turtlelab.classroom.console.CommandBox;
+import turtlelab.classroom.console.CommandGate;
 import turtlelab.classroom.page.ViewBackend;
 import turtlelab.classroom.page.ViewServer;
+import turtlelab.classroom.view.ViewSession;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.render.ExitCodes;
-import turtlelab.labctl.teach.console.CommandBox;
-import turtlelab.labctl.teach.console.CommandGate;
-import turtlelab.labctl.teach.view.ViewSession;
 
 /** {@code labctl view}. */
 @Command(

@@ -12,6 +12,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import turtlelab.classroom.lesson.LessonProgress;
+import turtlelab.classroom.lesson.run.StepChecker;
+import turtlelab.classroom.store.ProgressStore;
 import turtlelab.common.fixture.TestNetwork;
 import turtlelab.labctl.fixture.LabctlRun;
 import turtlelab.labctl.fixture.RecordingDriver;
@@ -20,8 +22,6 @@ import turtlelab.labctl.lab.CommandLog;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.ProgramLocator;
 import turtlelab.labctl.render.ExitCodes;
-import turtlelab.labctl.teach.lesson.LessonChecker;
-import turtlelab.labctl.teach.lesson.ProgressStore;
 
 class LessonCommandIT {
     private static final String RULES = """
@@ -203,7 +203,7 @@ class LessonCommandIT {
     void aStepThatNeedsAnEtcdIsReadWhereThereIsNone() throws Exception {
         done("lesson start course");
         var lab = new LabFolder(folder.resolve(".lab"));
-        var lessonChecker = new LessonChecker(lab, Optional::empty, new ProgramLocator(Optional.empty(), List.of()));
+        var lessonChecker = new StepChecker(lab, Optional::empty, new ProgramLocator(Optional.empty(), List.of()));
         var state = lessonChecker.check().orElseThrow();
         assertThat(state.isRecorded()).isTrue();
         assertThat(state.unmet()).isEmpty();

@@ -20,12 +20,12 @@ import turtlelab.classroom.room.message.RoomAddress;
 import turtlelab.classroom.room.roster.RoomRoster;
 import turtlelab.classroom.room.roster.RosterRow;
 import turtlelab.classroom.room.trainer.RoomServer;
+import turtlelab.classroom.store.ProgressStore;
 import turtlelab.common.base.Clock;
 import turtlelab.labctl.cli.Labctl;
 import turtlelab.labctl.fixture.LabctlRun;
 import turtlelab.labctl.fixture.RecordingDriver;
 import turtlelab.labctl.lab.LabFolder;
-import turtlelab.labctl.teach.lesson.ProgressStore;
 
 /** Tests of the participant's and trainer's commands, with a real room and a real agent process. */
 @Timeout(120)

@@ -2,8 +2,8 @@ package turtlelab.classroom.lesson.engine;
 
 import java.util.Map;
 import turtlelab.classroom.lesson.LessonProgress;
-import turtlelab.labctl.slowmotion.Move;
-import turtlelab.labctl.slowmotion.NodeSummary;
+import turtlelab.classroom.slowmotion.Move;
+import turtlelab.classroom.slowmotion.NodeSummary;
 
 /** Work that the {@link LessonEngine} asks its caller to carry out. Each refers to the step that is current by then. */
 public sealed interface LessonEffect {

@@ -6,8 +6,8 @@ import turtlelab.classroom.lesson.Lesson;
 import turtlelab.classroom.lesson.LessonProgress;
 import turtlelab.classroom.lesson.LessonStep;
 import turtlelab.classroom.lesson.engine.LessonEffect.Action;
+import turtlelab.classroom.slowmotion.Move;
 import turtlelab.drivers.exec.LabException;
-import turtlelab.labctl.slowmotion.Move;
 
 /**
  * The state machine of a lesson. It touches no lab, file or clock: a state and an event go in, and a new state and a

@@ -7,9 +7,9 @@ import java.util.OptionalInt;
 import java.util.stream.IntStream;
 import turtlelab.classroom.event.LabEvent;
 import turtlelab.classroom.lesson.LessonStep;
+import turtlelab.classroom.slowmotion.Move;
 import turtlelab.common.text.Printable;
 import turtlelab.drivers.exec.LabException;
-import turtlelab.labctl.slowmotion.Move;
 
 /**
  * The moves in a paused lesson's lab, as the participant sees them: numbered from 1, without the markers.

@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import turtlelab.classroom.command.ParsedCommand;
 import turtlelab.classroom.lesson.LessonLine;
-import turtlelab.labctl.slowmotion.MessageSelector;
-import turtlelab.labctl.slowmotion.Move;
+import turtlelab.classroom.slowmotion.MessageSelector;
+import turtlelab.classroom.slowmotion.Move;
 
 /**
  * The moves that a step's solution makes while time is paused. As long as a participant has made the same moves, the

@@ -2,8 +2,8 @@ package turtlelab.classroom.lesson.engine;
 
 import java.util.List;
 import java.util.Optional;
+import turtlelab.classroom.slowmotion.Move;
 import turtlelab.common.text.Printable;
-import turtlelab.labctl.slowmotion.Move;
 
 /**
  * The moves of a lab, divided before the first that is taken back.

@@ -23,7 +23,7 @@ import turtlelab.labctl.lab.LiveLab;
  * The wait between two checks of a lesson. Most of what a step checks is signalled. This class adds the rest: values
  * that change with time alone, and requests that leave only a line in a node's log. Not thread-safe.
  */
-final class CheckTrigger {
+public final class CheckTrigger {
     private static final Duration INTERVAL = Duration.ofSeconds(1);
     private static final int MAX_NEW_BYTES = 256 << 10;
 
@@ -44,17 +44,17 @@ final class CheckTrigger {
     private final ChangeWaiter waiter;
     private final Map<Path, Long> offsets = new HashMap<>();
 
-    CheckTrigger(ChangeSignal changes, Clock time) {
+    public CheckTrigger(ChangeSignal changes, Clock time) {
         waiter = new ChangeWaiter(changes, time);
     }
 
     /** Waits while no step is open. */
-    void awaitChange() throws InterruptedException {
+    public void awaitChange() throws InterruptedException {
         waiter.await(INTERVAL, ChangeWaiter.RESYNC_INTERVAL);
     }
 
     /** Waits until this unmet step may have been met. */
-    void awaitProgress(Lesson lesson, int step, LiveLab lab) throws InterruptedException {
+    public void awaitProgress(Lesson lesson, int step, LiveLab lab) throws InterruptedException {
         var nodes = lab.spec().nodes();
         var texts = lesson.values(CheckKeyword.LOGGED);
         boolean needsLogs = lesson.gradesRequests() || !texts.isEmpty();

@@ -21,10 +21,10 @@ import turtlelab.labctl.lab.status.NodeReport;
  * An observer that probes all nodes of a lab concurrently, collecting only what a lesson's
  * conditions need.
  */
-record LabObserver(LiveLab lab, Lesson lesson, Path scratch) {
+public record LabObserver(LiveLab lab, Lesson lesson, Path scratch) {
 
     /** What is known without probing: node names and URLs. */
-    static ObservedLab outline(LiveLab lab) {
+    public static ObservedLab outline(LiveLab lab) {
         var nodes = lab.spec().nodes().stream()
                 .map(it -> node(lab, it, ObservedLab.State.STOPPED, 0))
                 .toList();

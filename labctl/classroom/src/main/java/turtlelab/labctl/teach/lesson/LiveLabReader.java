@@ -9,8 +9,12 @@ import java.util.List;
 import java.util.Optional;
 import turtlelab.classroom.incident.AttemptRecord;
 import turtlelab.classroom.incident.ShopOrder;
+import turtlelab.classroom.incident.canary.OrderLog;
+import turtlelab.classroom.incident.canary.PriceCache;
+import turtlelab.classroom.incident.canary.ShopStore;
 import turtlelab.classroom.lesson.check.LabReader;
 import turtlelab.classroom.lesson.check.ServedRequest;
+import turtlelab.classroom.store.IncidentStore;
 import turtlelab.common.client.ClientCredentials;
 import turtlelab.common.client.GatewayCluster;
 import turtlelab.common.client.GatewayException;
@@ -24,9 +28,6 @@ import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.kube.KubeControlPlane;
 import turtlelab.labctl.lab.status.LabStatus;
 import turtlelab.labctl.lab.status.NodeReport;
-import turtlelab.labctl.teach.canary.OrderLog;
-import turtlelab.labctl.teach.canary.PriceCache;
-import turtlelab.labctl.teach.canary.ShopStore;
 
 /**
  * The running lab as lesson checks see it.

@@ -10,6 +10,7 @@ import turtlelab.classroom.lesson.Lesson;
 import turtlelab.classroom.lesson.check.CheckKeyword;
 import turtlelab.classroom.lesson.check.LessonObservation;
 import turtlelab.classroom.lesson.check.ObservedLab;
+import turtlelab.classroom.store.ProgressStore;
 import turtlelab.common.base.Clock;
 import turtlelab.common.base.LockFile;
 import turtlelab.labctl.fault.FaultStore;
@@ -20,7 +21,7 @@ import turtlelab.labctl.lab.LiveLab;
  * are paired with the state that is observed after them. So labctl also records before each of its
  * commands, and processes take turns.
  */
-record ObservationRecorder(ProgressStore store, Supplier<Optional<LiveLab>> lab, Lesson lesson) {
+public record ObservationRecorder(ProgressStore store, Supplier<Optional<LiveLab>> lab, Lesson lesson) {
     private static final Duration LOCK_TIMEOUT = Duration.ofSeconds(10);
 
     /**
@@ -28,12 +29,12 @@ record ObservationRecorder(ProgressStore store, Supplier<Optional<LiveLab>> lab,
      *
      * @param measures whether to time a write
      */
-    ObservedLab observe(boolean measures) throws InterruptedException {
+    public ObservedLab observe(boolean measures) throws InterruptedException {
         return withNewLines(lines -> record(lines, measures));
     }
 
     /** Records the pending requests, before a command changes the state. */
-    void flush() throws InterruptedException {
+    public void flush() throws InterruptedException {
         if (lesson.gradesRequests()) {
             var _ = withNewLines(lines ->
                     lines.requests().isEmpty() && logged(lines).isEmpty() ? ObservedLab.NOTHING : record(lines, false));

@@ -8,11 +8,11 @@ import java.util.TreeSet;
 import turtlelab.classroom.lesson.Lesson;
 import turtlelab.classroom.lesson.check.CheckKeyword;
 import turtlelab.classroom.lesson.check.LabFact;
+import turtlelab.classroom.slowmotion.TimeController;
 import turtlelab.common.labclock.ClockSpeed;
 import turtlelab.common.labclock.RaftStatusReport;
 import turtlelab.labctl.fault.relay.MessageEvent;
 import turtlelab.labctl.lab.LiveLab;
-import turtlelab.labctl.slowmotion.TimeController;
 
 /** A collector of the {@link LabFact}s about Raft and slow motion, for a lesson that needs them. */
 record RaftFactCollector(LiveLab lab, Lesson lesson) {

@@ -1,4 +1,4 @@
-/** Lessons in a lab: start states, cluster observation and the participant's progress. */
+/** The observation of a lesson's lab: its state, its facts and the requests in its nodes' logs. */
 @NullMarked
 package turtlelab.labctl.teach.lesson;
 

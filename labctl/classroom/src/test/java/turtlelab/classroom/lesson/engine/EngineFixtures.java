@@ -6,8 +6,8 @@ import java.util.stream.Stream;
 import turtlelab.classroom.command.ParsedCommand;
 import turtlelab.classroom.lesson.Lesson;
 import turtlelab.classroom.lesson.format.RawLesson;
-import turtlelab.labctl.slowmotion.Move;
-import turtlelab.labctl.slowmotion.NodeSummary;
+import turtlelab.classroom.slowmotion.Move;
+import turtlelab.classroom.slowmotion.NodeSummary;
 
 /** A lesson with every kind of step, and moves that are written in a few words. */
 final class EngineFixtures {

@@ -16,8 +16,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import turtlelab.classroom.command.ParsedCommand;
 import turtlelab.classroom.lesson.LessonProgress;
+import turtlelab.classroom.slowmotion.Move;
 import turtlelab.etcdctl.EtcdctlLine;
-import turtlelab.labctl.slowmotion.Move;
 
 class LessonEngineTest {
     private static final String NEW_LAB = "REMOVE_LAB, DELETE_RECORDING, CREATE_LAB, PREPARE_STEP";

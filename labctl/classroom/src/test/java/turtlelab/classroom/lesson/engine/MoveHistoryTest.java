@@ -16,8 +16,8 @@ import org.junit.jupiter.api.io.TempDir;
 import turtlelab.classroom.event.LabEvent;
 import turtlelab.classroom.lesson.LessonLine;
 import turtlelab.classroom.lesson.LessonStep;
-import turtlelab.labctl.slowmotion.Move;
-import turtlelab.labctl.slowmotion.MoveLog;
+import turtlelab.classroom.slowmotion.Move;
+import turtlelab.classroom.slowmotion.MoveLog;
 
 class MoveHistoryTest {
 

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import turtlelab.classroom.lesson.LessonLine;
-import turtlelab.labctl.slowmotion.Move;
+import turtlelab.classroom.slowmotion.Move;
 
 class SolutionRouteTest {
     private static final List<String> TO_2 = List.of("turtle1", "turtle2", "append");

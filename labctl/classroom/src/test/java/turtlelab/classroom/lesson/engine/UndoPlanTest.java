@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import turtlelab.labctl.slowmotion.Move;
+import turtlelab.classroom.slowmotion.Move;
 
 class UndoPlanTest {
     /** A move that continues a command begins with a plus. */

@@ -1,5 +1,0 @@
-/** Inspection of Raft state and relay traffic in a running lab, and control of its clock speed. */
-@NullMarked
-package turtlelab.labctl.slowmotion;
-
-import org.jspecify.annotations.NullMarked;

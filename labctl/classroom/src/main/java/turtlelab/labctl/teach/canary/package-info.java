@@ -1,5 +1,0 @@
-/** The client affected by an incident: a shop whose canary records every acknowledged write. */
-@NullMarked
-package turtlelab.labctl.teach.canary;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The page's command box, which runs typed lines against one lab. */
-@NullMarked
-package turtlelab.labctl.teach.console;
-
-import org.jspecify.annotations.NullMarked;

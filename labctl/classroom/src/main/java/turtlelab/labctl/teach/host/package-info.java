@@ -1,5 +1,0 @@
-/** The seats of a hosted class: each has a lab, a view and a command box in one server. */
-@NullMarked
-package turtlelab.labctl.teach.host;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The backend of a lab's live view: what it shows, and what its buttons do. */
-@NullMarked
-package turtlelab.labctl.teach.view;
-
-import org.jspecify.annotations.NullMarked;

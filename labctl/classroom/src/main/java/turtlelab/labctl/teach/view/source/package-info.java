@@ -1,5 +1,0 @@
-/** The event sources of a lab's live view. None of them causes Raft messages or writes. */
-@NullMarked
-package turtlelab.labctl.teach.view.source;
-
-import org.jspecify.annotations.NullMarked;
