@@ -13,7 +13,7 @@ import turtlelab.classroom.room.message.SeatDetails;
 import turtlelab.classroom.room.message.SeatMessage;
 import turtlelab.classroom.room.participant.RoomParticipant;
 import turtlelab.classroom.store.ProgressStore;
-import turtlelab.labctl.cli.support.LabctlVersion;
+import turtlelab.labctl.lab.LabctlVersion;
 import turtlelab.labctl.lab.Seat;
 import turtlelab.labctl.render.ExitCodes;
 
