@@ -12,7 +12,7 @@ import turtlelab.labctl.timeline.TimelineEvent;
  * seen without each line, so that a reader that is scheduled late cannot make a clean handover look like an overlap.
  */
 public final class LineRecorder implements OutputListener {
-    private static final int MAX_LINE_BYTES = 1 << 20;
+    static final int MAX_LINE_BYTES = 1 << 20;
 
     private final Timeline timeline;
     private final String process;

@@ -6,7 +6,7 @@ import turtlelab.labctl.timeline.Timeline;
 
 /** The output of a background process as the timeline has it, from an offset in characters on. */
 record TimelineOutput(Timeline timeline, String process, long offset) implements ProcessOutput {
-    /** The output that comes after this recent time. */
+    /** The output that the process has printed since this time, which must be recent. */
     static TimelineOutput since(Duration time, Timeline timeline, String process) {
         return new TimelineOutput(timeline, process, timeline.outputSizeAt(process, time));
     }
@@ -18,8 +18,9 @@ record TimelineOutput(Timeline timeline, String process, long offset) implements
 
     @Override
     public Optional<String> exceededLimit() {
-        return timeline.hasOutputFrom(process, offset)
-                ? Optional.empty()
-                : Optional.of("100,000 lines, 8 MiB, or 1 MiB in a line");
+        if (timeline.hasOutputFrom(process, offset)) {
+            return Optional.empty();
+        }
+        return Optional.of("%s, or %d MiB in a line".formatted(Timeline.describeOutputLimits(), LineRecorder.MAX_LINE_BYTES >> 20));
     }
 }

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import turtlelab.common.labcontrol.ResetRequest;
+import turtlelab.common.labcontrol.ResetHandover;
 import turtlelab.node.app.systemd.SystemdNotifier;
 import turtlelab.node.base.DiskErrors;
 import turtlelab.node.labcontrol.LabControlServer;
@@ -36,7 +36,7 @@ final class NodeDaemon {
     }
 
     /** Returns the request for which the node was closed; empty if the process must exit. */
-    private static Optional<ResetRequest> runNode(NodeLaunch launch) {
+    private static Optional<ResetHandover> runNode(NodeLaunch launch) {
         var config = launch.config();
         launch.settings().warnings().forEach(LOG::warn);
         logStartup(config);
@@ -72,7 +72,7 @@ final class NodeDaemon {
         return Optional.empty();
     }
 
-    private static Optional<ResetRequest> closeForReset(Node node, LabControlServer lab, Path data) {
+    private static Optional<ResetHandover> closeForReset(Node node, LabControlServer lab, Path data) {
         try (node) {
             lab.stop();
         } catch (Exception e) {

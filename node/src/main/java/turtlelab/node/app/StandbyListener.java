@@ -13,6 +13,7 @@ import turtlelab.common.base.IoErrors;
 import turtlelab.common.labcontrol.ControlConnection;
 import turtlelab.common.labcontrol.ControlSocketServer;
 import turtlelab.common.labcontrol.LabSocket;
+import turtlelab.common.labcontrol.ResetHandover;
 import turtlelab.common.labcontrol.ResetRequest;
 import turtlelab.node.app.flags.ConfigException;
 import turtlelab.node.app.flags.FlagParser;
@@ -38,7 +39,7 @@ final class StandbyListener {
     }
 
     /** Finishes the reset, and returns the next start; empty if the process should exit. */
-    Optional<NodeLaunch> awaitLaunch(ResetRequest reset) {
+    Optional<NodeLaunch> awaitLaunch(ResetHandover reset) {
         var socket = new LabSocket(Path.of(""));
         try (var _ = ControlSocketServer.open("lab-control", socket.listen(), () -> this::handle)) {
             reset.finish();

@@ -26,6 +26,7 @@ import turtlelab.common.labcontrol.CrashDetection;
 import turtlelab.common.labcontrol.LabSocket;
 import turtlelab.common.labcontrol.LongPoll;
 import turtlelab.common.labcontrol.NodeFaults;
+import turtlelab.common.labcontrol.ResetHandover;
 import turtlelab.common.labcontrol.ResetRequest;
 import turtlelab.common.labcontrol.SafetyRule;
 import turtlelab.node.base.TimeSource;
@@ -54,7 +55,7 @@ public final class LabControlServer {
     private final Optional<ChallengeRules> challenge;
     private final boolean isResettable;
     private final CrashDetection crashDetection;
-    private final ResetRequest reset = new ResetRequest();
+    private final ResetHandover reset = new ResetHandover();
     private Closeable listener = () -> {};
 
     /** A handler of the requests that set no fault, such as a {@link RaftInspector}. */
@@ -93,7 +94,7 @@ public final class LabControlServer {
         return isEnabled ? time : TimeSource.SYSTEM;
     }
 
-    public ResetRequest reset() {
+    public ResetHandover reset() {
         return reset;
     }
 

@@ -12,7 +12,7 @@ import java.util.TreeMap;
 /** A bounded list of events, which discards its oldest ones. Not thread-safe. */
 final class EventLog {
     static final int MAX_EVENTS = 100_000;
-    private static final int MAX_CHARACTERS = 8 << 20;
+    static final int MAX_CHARACTERS = 8 << 20;
     private static final int MAX_RECENT_SIZES = 20_000;
 
     private final Deque<TimelineEvent> events = new ArrayDeque<>();

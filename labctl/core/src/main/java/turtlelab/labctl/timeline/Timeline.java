@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
@@ -121,6 +122,11 @@ public final class Timeline {
     /** The kept output of this process after this number of characters. */
     public synchronized String outputFrom(String process, long offset) {
         return logOf(process).outputFrom(offset);
+    }
+
+    /** The limits of the output that is kept of each process, as a phrase. */
+    public static String describeOutputLimits() {
+        return String.format(Locale.ROOT, "%,d lines, %d MiB", EventLog.MAX_EVENTS, EventLog.MAX_CHARACTERS >> 20);
     }
 
     /** Whether all output of this process after this number of characters is kept. */

@@ -17,6 +17,7 @@ import turtlelab.common.base.Clock;
 import turtlelab.common.base.Deadline;
 import turtlelab.common.host.ProcFs;
 import turtlelab.common.labclock.ClockSpeed;
+import turtlelab.common.labcontrol.ResetHandover;
 import turtlelab.common.labcontrol.ResetRequest;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.fault.FaultInjector;
@@ -26,7 +27,6 @@ import turtlelab.labctl.fault.model.EffectiveFaults;
 import turtlelab.labctl.fault.relay.MessageHoldQueue;
 import turtlelab.labctl.fault.relay.TrafficObserver;
 import turtlelab.labctl.fault.traffic.TrafficRecorder;
-import turtlelab.labctl.lab.FaultDaemonProcess;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.render.ProgressReporter;
@@ -52,7 +52,7 @@ public final class FaultDaemon {
     private final ReconcileTimer expiryTimer = new ReconcileTimer();
     private final Set<String> logged = new HashSet<>();
     private final MessageHoldQueue holdQueue;
-    private final ResetRequest reset = new ResetRequest();
+    private final ResetHandover reset = new ResetHandover();
     private final Thread expiry =
             Thread.ofPlatform().daemon().name("fault-expiry").unstarted(this::healExpiredFaults);
     private Closeable control = () -> {};

@@ -11,7 +11,7 @@ public record ResetAction(LiveLab lab) {
 
     /** Returns false, and changes nothing, for any other lab. */
     public boolean run() throws InterruptedException {
-        if (!(lab.driver() instanceof LocalDriver driver) || !new ExerciseOptions(lab.folder()).allowsReset()) {
+        if (!(lab.driver() instanceof LocalDriver driver) || !new ExerciseOptions(lab.folder()).isEnabled()) {
             return false;
         }
         new KubeControlPlane(lab).remove();
