@@ -13,6 +13,8 @@ start:
     - until: { logs: equal }
     - labctl time manual
     - labctl time deliver --until-idle
+learn:
+  replica: { follower-with: color }
 steps:
   - name: append
     predict:
@@ -123,7 +125,7 @@ steps:
       - labctl time drop --all
   - name: followers
     predict:
-      ask: turtle2 has the entry on disk. Does a serializable read there find the key now?
+      ask: "{replica.name} has the entry on disk. Does a serializable read there find the key now?"
       answers: ["yes", "no"]
       right: "no"
       because: >-
@@ -137,17 +139,17 @@ steps:
       - |
         These commands reach the goal:
 
-        * `labctl ctl --endpoints {turtle2} get color --consistency=s`
+        * `labctl ctl --endpoints {replica} get color --consistency=s`
         * `labctl time deliver --until-idle`
-        * `labctl ctl --endpoints {turtle2} get color --consistency=s`
+        * `labctl ctl --endpoints {replica} get color --consistency=s`
     solve:
-      - labctl ctl --endpoints {turtle2} get color --consistency=s
+      - labctl ctl --endpoints {replica} get color --consistency=s
       - labctl time deliver --until-idle
-      - labctl ctl --endpoints {turtle2} get color --consistency=s
+      - labctl ctl --endpoints {replica} get color --consistency=s
     alternative:
       - labctl time normal
       - until: { entry: color, committed: 3 }
-      - etcdctl --endpoints {turtle2} --command-timeout 10m get color --consistency=s
+      - etcdctl --endpoints {replica} --command-timeout 10m get color --consistency=s
     wrong:
       - labctl time drop --all
     near-miss:

@@ -19,12 +19,13 @@ start:
 steps:
   - name: break
     predict:
-      ask: A new leader lacks an entry that one of its followers has. What becomes of that entry?
+      ask: A new leader lacks an entry that a follower has, but does not know to be committed. What becomes of it?
       answers: [the leader fetches it, it stays at that follower, it is overwritten]
       right: it is overwritten
       because: >-
         A leader never fetches entries: it makes the other logs match its own. Only the election can therefore protect a
-        committed entry.
+        committed entry. If the follower has learned of the commit, it keeps the entry and can never follow this leader.
+        The write is lost in both cases, because the leader serves the clients without it.
     check:
       - never: { time: running }
         else: Time was resumed, so the moves could not be repeated.

@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { displayName } from "../../main/resources/turtlelab/classroom/page/draw/messages.js";
 import { findNextMove } from "../../main/resources/turtlelab/classroom/page/model/exchanges.js";
 import { findCaption } from "../../main/resources/turtlelab/classroom/page/model/lesson-phase.js";
 import { strips } from "../../main/resources/turtlelab/classroom/page/model/log-tails.js";
@@ -54,4 +55,9 @@ test("the headline waits for the prediction", () => {
     findCaption(stateAfter({ type: "caption", text: "No quorum" }, { type: "lesson", prediction }));
   assert.match(caption({}), /prediction/);
   assert.equal(caption({ chosen: 1 }), "No quorum");
+});
+
+test("the response that deposes a leader is not called a heartbeat response", () => {
+  assert.equal(displayName("heartbeat-answer", { round: 0 }), "stale leader refused");
+  assert.equal(displayName("heartbeat-answer", { round: 3 }), "heartbeat response");
 });

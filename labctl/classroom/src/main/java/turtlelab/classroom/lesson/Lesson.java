@@ -7,7 +7,6 @@ import java.util.Set;
 import java.util.stream.Stream;
 import turtlelab.classroom.lesson.check.CheckKeyword;
 import turtlelab.classroom.lesson.check.Clauses;
-import turtlelab.classroom.lesson.check.StateCapture;
 import turtlelab.classroom.lesson.check.ValueCapture;
 import turtlelab.common.labcontrol.CrashDetection;
 
@@ -72,7 +71,7 @@ public record Lesson(
     /** All that it checks, waits for or captures. */
     public Stream<Clauses> clauses() {
         var captured = captures.values().stream()
-                .flatMap(it -> it instanceof StateCapture state ? state.clauses() : Stream.<Clauses>of());
+                .flatMap(ValueCapture::clauses);
         var awaited = setups().flatMap(it -> it.then().stream()).flatMap(LessonLine::clauses);
         return Stream.concat(steps.stream().flatMap(LessonStep::clauses), Stream.concat(captured, awaited));
     }

@@ -230,9 +230,15 @@ public final class Raft {
         } else if (message.term() < state.term()) {
             respondToStale(message);
         } else if (!ignored(message)) {
+            long term = state.term();
+            long rejected = state.rejections.count();
+            var change = role instanceof Follower ? Reason.ADOPTS_TERM : Reason.STEPS_DOWN;
             observeTerm(message);
             if (!isLeaderMessage(message) || acceptLeader(message)) {
                 dispatch(message);
+            }
+            if (state.term() > term) { // a message that has changed the term was not ignored
+                state.rejections.replaceIgnored(rejected, change, message.term(), term);
             }
         }
     }

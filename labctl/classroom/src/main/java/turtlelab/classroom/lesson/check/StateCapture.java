@@ -40,7 +40,7 @@ public record StateCapture(Source source, String subject, String node, Clauses w
         };
     }
 
-    /** Clauses that make the lab's observer measure what this needs. */
+    @Override
     public Stream<Clauses> clauses() {
         var keyword = switch (source) {
             case VALUE, MOD_REVISION -> CheckKeyword.KEY;

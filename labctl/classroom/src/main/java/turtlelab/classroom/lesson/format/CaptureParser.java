@@ -6,12 +6,14 @@ import java.util.stream.Collectors;
 import turtlelab.classroom.lesson.check.CapturePattern;
 import turtlelab.classroom.lesson.check.CheckKeyword;
 import turtlelab.classroom.lesson.check.Clauses;
+import turtlelab.classroom.lesson.check.ReplicaCapture;
 import turtlelab.classroom.lesson.check.StateCapture;
 import turtlelab.classroom.lesson.check.ValueCapture;
 
 /** A parser for the {@code learn} section of a lesson. */
 final class CaptureParser {
-    private static final Map<String, StateCapture.Source> SOURCES = Map.of(
+    private static final String FOLLOWER_WITH = "follower-with";
+private static final Map<String, StateCapture.Source> SOURCES = Map.of(
             "value-of",
             StateCapture.Source.VALUE,
             "revision-of",
@@ -33,7 +35,11 @@ final class CaptureParser {
                 return ofState(yaml, source.getKey(), source.getValue());
             }
         }
-        yaml.allow(List.of("ran", "said", "value-of", "revision-of", "metric", "lease"));
+        if (yaml.get(FOLLOWER_WITH).isPresent()) {
+yaml.allow(List.of(FOLLOWER_WITH));
+return new ReplicaCapture(yaml.get(FOLLOWER_WITH).text());
+}
+yaml.allow(List.of("ran", "said", "value-of", "revision-of", "metric", "lease", FOLLOWER_WITH));
         if (!yaml.get("said").text().contains(CapturePattern.MARKER)) {
             throw yaml.get("said").error("write {} in place of the value to capture");
         }

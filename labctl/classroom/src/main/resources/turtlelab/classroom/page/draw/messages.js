@@ -33,8 +33,13 @@ const RPC_NAMES = new Map([
   ["take-over", "TimeoutNow"],
 ]);
 
-/** @param {string} kind such as `vote-granted`, which is shown as `RequestVote granted` */
-export function displayName(kind) {
+/**
+ * @param {string} kind such as `vote-granted`, which is shown as `RequestVote granted`
+ * @param {Message["fields"]} [fields]
+ */
+export function displayName(kind, fields) {
+  // A node refuses any message of a deposed leader with this kind. A real heartbeat's round is never 0.
+  if (kind === "heartbeat-answer" && fields?.round === 0) return "stale leader refused";
   const [rpc, result] = kind.split(/-(?=granted|accepted|refused|answer)/);
   const name = RPC_NAMES.get(rpc) ?? rpc;
   return result ? `${name} ${result === "answer" ? "response" : result}` : name;
@@ -65,7 +70,7 @@ export class Messages {
 
   /** @param {Flight} flight */
   #make({ kind, term, fate, message }) {
-    const name = displayName(kind);
+    const name = displayName(kind, message?.fields);
     const { sign = name, radius } = LOOKS.find(([pattern]) => pattern.test(kind))?.[1] ?? OTHER;
     const text = sign === "+" && message?.entries ? `+${message.entries}` : sign;
     const width = 16 + text.length * 8;
@@ -81,9 +86,9 @@ export class Messages {
 }
 
 /** @param {Message} message */
-export function tell({ kind, from, to, term, entries }) {
+export function tell({ kind, from, to, term, entries, fields }) {
   const load = entries > 0 ? `, ${entries} ${entries === 1 ? "entry" : "entries"}` : "";
-  return `${displayName(kind)} from ${from} to ${to}, term ${term}${load}`;
+  return `${displayName(kind, fields)} from ${from} to ${to}, term ${term}${load}`;
 }
 
 /**

@@ -147,7 +147,7 @@ const STATES = { held: "Held", passed: "Delivered", lost: "Dropped" };
  * @param {Message} message
  * @param {State} state
  */
-function label({ kind, from, term, index, entries }, { logs, overwritten }) {
+function label({ kind, from, term, index, entries, fields }, { logs, overwritten }) {
   const known = [...(overwritten.get(from) ?? []), ...(logs.get(from)?.entries ?? [])];
   const carried = Array.from({ length: Math.min(entries, MAX_NAMED) }, (_, i) => {
     const at = index - entries + 1 + i;
@@ -155,5 +155,5 @@ function label({ kind, from, term, index, entries }, { logs, overwritten }) {
     return entry ? `${at} ${shorten(entryName(entry), 10)}` : String(at);
   });
   const load = entries > 0 ? ` [${carried.join(", ")}${entries > MAX_NAMED ? ", …" : ""}]` : "";
-  return `${kind === "commit" ? `commit ${index}` : displayName(kind)}${load}, term ${term}`;
+  return `${kind === "commit" ? `commit ${index}` : displayName(kind, fields)}${load}, term ${term}`;
 }

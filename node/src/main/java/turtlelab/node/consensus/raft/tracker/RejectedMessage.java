@@ -4,7 +4,7 @@ import java.util.List;
 import turtlelab.node.consensus.RaftMessage;
 
 /**
- * A message that a node has refused or ignored, and why. It is for display, never for decisions.
+ * A message that a node has refused, ignored or taken only the term from, and why. It is for display, never for decisions.
  *
  * @param number counts the node's rejections, from 1
  * @param message without its payload
@@ -37,12 +37,22 @@ public record RejectedMessage(long number, RaftMessage message, Reason reason, L
         DUPLICATE("ignores it: it has already received this request"),
         NOT_LEADING("refuses it: it is not the leader of term %s"),
         PROPOSAL_REFUSED("refuses it: %s"),
-        WRONG_ROLE("ignores it: it is a %s in term %s, and no longer waits for this");
+        WRONG_ROLE("ignores it: it is a %s in term %s, and no longer waits for this"),
+        STEPS_DOWN("steps down: term %s is higher than its own term %s"),
+        ADOPTS_TERM("takes only the term from it: term %s is higher than its own term %s");
 
         private final String text;
 
         Reason(String text) {
             this.text = text;
+        }
+
+        /** Whether the sender is told. */
+        boolean isRefusal() {
+            return switch (this) {
+                case STALE_REQUEST, LOG_NEWER, ALREADY_VOTED, LEADER_KNOWN, LOG_TOO_SHORT, LOG_MISMATCH, SNAPSHOT_OLD, NOT_LEADING, PROPOSAL_REFUSED -> true;
+                default -> false;
+            };
         }
 
         /** The format of the text, with one {@code %s} for each value. */

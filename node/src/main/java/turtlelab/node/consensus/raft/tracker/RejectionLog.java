@@ -22,6 +22,19 @@ public final class RejectionLog {
         latest.add(new RejectedMessage(++count, removePayload(message), reason, List.of(values)));
     }
 
+    /** The number of rejections so far. */
+    public long count() {
+        return count;
+    }
+
+    /** Gives the latest message another reason, if it was added after this count and as one that is ignored. */
+    public void replaceIgnored(long earlierCount, Reason reason, Object... values) {
+        if (count > earlierCount && !latest.getLast().reason().isRefusal()) {
+            var ignored = latest.removeLast();
+            latest.add(new RejectedMessage(ignored.number(), ignored.message(), reason, List.of(values)));
+        }
+    }
+
     /** The latest rejections, the oldest first. */
     public List<RejectedMessage> latest() {
         return List.copyOf(latest);
