@@ -15,7 +15,8 @@ public final class ResetHandover {
     /** Asks for the reset, and returns the response for the control socket. */
     public String submit() {
         requested.complete(null);
-        return response.completeOnTimeout("the reset did not finish in time", ResetRequest.TIMEOUT.toSeconds(), TimeUnit.SECONDS)
+        return response.completeOnTimeout(
+                        "the reset did not finish in time", ResetRequest.TIMEOUT.toSeconds(), TimeUnit.SECONDS)
                 .join();
     }
 

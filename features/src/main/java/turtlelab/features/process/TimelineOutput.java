@@ -21,6 +21,7 @@ record TimelineOutput(Timeline timeline, String process, long offset) implements
         if (timeline.hasOutputFrom(process, offset)) {
             return Optional.empty();
         }
-        return Optional.of("%s, or %d MiB in a line".formatted(Timeline.describeOutputLimits(), LineRecorder.MAX_LINE_BYTES >> 20));
+        return Optional.of("%s, or %d MiB in a line"
+                .formatted(Timeline.describeOutputLimits(), LineRecorder.MAX_LINE_BYTES >> 20));
     }
 }

@@ -183,9 +183,7 @@ final class CtlCommand {
         var files = (hasCertificates ? target.get() : Optional.<LiveLab>empty())
                 .filter(it -> it.spec().tls())
                 .map(it -> it.authority().files(CertSubject.ROOT));
-        var clockSpeed = new FaultDaemonProcess(folder(session)).pace();
-        var slowedLab = clockSpeed == ClockSpeed.FULL ? Optional.<LiveLab>empty() : target.get();
-        var adjusted = slowedLab.map(it -> slowed(ctlContext, clockSpeed, it)).orElse(ctlContext);
+        var adjusted = withLabTime(ctlContext, session, args);
         if (session.environment().containsKey("LAB_ACCELERATION")
                 && target.get().map(LiveLab::spec).filter(session::emulates).isPresent()) {
             adjusted = adjusted.withTimeout(EMULATED_TIMEOUT);
@@ -193,6 +191,18 @@ final class CtlCommand {
         return adjusted.with(files.orElse(TlsFiles.NONE))
                 .routedBy(url -> target.get().map(lab -> lab.route(url)).orElse(url))
                 .guardedBy(new QuorumAddGuard(() -> target.get().map(LiveLab::clientConfig)));
+    }
+
+    /** Lengthens the default timeout if the target is a lab whose time is slowed or paused. */
+    static CtlContext withLabTime(CtlContext ctlContext, CliSession session, List<String> args) {
+        var clockSpeed = new FaultDaemonProcess(folder(session)).pace();
+        if (clockSpeed == ClockSpeed.FULL) {
+            return ctlContext;
+        }
+        return LabFinder.findIn(session)
+                .filter(lab -> isTarget(lab, ctlContext, args))
+                .map(lab -> slowed(ctlContext, clockSpeed, lab))
+                .orElse(ctlContext);
     }
 
     private static boolean isTarget(LiveLab lab, CtlContext ctlContext, List<String> args) {

@@ -207,8 +207,10 @@ public final class Labctl implements CliSession.Source, CommandInterpreter {
                 .toList();
     }
 
+    /** The program etcdctl keeps the timeouts of the original. In the command box it waits for a slowed lab. */
     private int etcdctl(List<String> args) {
-        return EtcdctlMain.run(args, setting(session.environment()));
+        var context = setting(session.environment());
+        return EtcdctlMain.run(args, isEtcdctl() ? context : CtlCommand.withLabTime(context, session, args));
     }
 
     private int dispatch(String... args) {

@@ -155,7 +155,9 @@ class AllowListTest {
                 .replace("{newer-etcd}", SCOPE.binaries().getLast())
                 .replace("{older-etcd}", SCOPE.binaries().getFirst())
                 .replaceAll("\\{[\\w-]+\\.name}", "turtle1")
-                .replaceAll("\\{(turtle\\d|leader|follower|replica|endpoints|peers|[\\w-]+\\.peer)}", "http://127.1.7.2:2379")
+                .replaceAll(
+                        "\\{(turtle\\d|leader|follower|replica|endpoints|peers|[\\w-]+\\.peer)}",
+                        "http://127.1.7.2:2379")
                 .replaceAll("\\{[\\w.-]+}", "1");
     }
 

@@ -1,11 +1,15 @@
 package turtlelab.system.operator;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static turtlelab.common.fixture.Eventually.eventually;
 
+import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -23,6 +27,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import turtlelab.common.base.StdStreams;
 import turtlelab.common.base.TestTimeouts;
 import turtlelab.common.fixture.LongTags;
 import turtlelab.common.http.SimpleHttp;
@@ -35,6 +40,7 @@ import turtlelab.labctl.cli.Labctl;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.provider.LabFinder;
 import turtlelab.labctl.provider.LabProvider;
+import turtlelab.labctl.render.Terminal;
 
 /** Tests that a lesson's lab which is reset in its processes equals a new one. */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "it reads the process table from /proc")
@@ -178,6 +184,21 @@ class LabResetIT {
                 .contains("1. lease grant 600", "3. user add ada", "5. txn", "6. deliver")
                 .doesNotContain("7.");
         assertThat(lab().folder().moves()).content().doesNotContain("secret");
+    }
+
+    @Test
+    void etcdctlInTheCommandBoxKnowsThatTimeIsPaused() throws Exception {
+        var _ = new LessonPlayer(terminal, folder, "replication");
+        var output = new ByteArrayOutputStream();
+        var print = new PrintStream(output, true, UTF_8);
+        var session = Labctl.session(System.getenv(), folder)
+                .with(new StdStreams(InputStream.nullInputStream(), print, print), Terminal.none());
+
+        var exit = new Labctl(session)
+                .callEtcdctl(session, List.of("--endpoints=" + terminal.clientUrl(1), "endpoint", "status"));
+
+        assertThat(exit).isZero();
+        assertThat(output.toString(UTF_8)).contains("time is paused");
     }
 
     /** What a process holds after a full garbage collection. */

@@ -70,22 +70,22 @@ final class LessonPlayer {
     /** Runs a command, which must succeed, also in a step that is done. */
     void run(String line) {
         var before = nodes();
-assertThat(terminal.labctl(line).exitCode()).as(line).isZero();
-if (line.startsWith("time deliver")) {
-nodes().forEach((name, now) -> assertNoChangeIsCalledIgnored(before.getOrDefault(name, now), now));
-}
-check();
-}
+        assertThat(terminal.labctl(line).exitCode()).as(line).isZero();
+        if (line.startsWith("time deliver")) {
+            nodes().forEach((name, now) -> assertNoChangeIsCalledIgnored(before.getOrDefault(name, now), now));
+        }
+        check();
+    }
 
-/** Only if a node has received a single message is it known which one has changed it. */
-private static void assertNoChangeIsCalledIgnored(RaftStatusReport before, RaftStatusReport after) {
-if (after.arrivals() == before.arrivals() + 1 && !after.standing().equals(before.standing())) {
-assertThat(after.rejections())
-.filteredOn(it -> !before.rejections().contains(it))
-.as("the message that led from %s to %s", before.standing(), after.standing())
-.noneMatch(it -> it.reason().startsWith("ignores"));
-}
-}
+    /** Only if a node has received a single message is it known which one has changed it. */
+    private static void assertNoChangeIsCalledIgnored(RaftStatusReport before, RaftStatusReport after) {
+        if (after.arrivals() == before.arrivals() + 1 && !after.standing().equals(before.standing())) {
+            assertThat(after.rejections())
+                    .filteredOn(it -> !before.rejections().contains(it))
+                    .as("the message that led from %s to %s", before.standing(), after.standing())
+                    .noneMatch(it -> it.reason().startsWith("ignores"));
+        }
+    }
 
     void move(String line) {
         if (!isDone()) {

@@ -15,6 +15,13 @@ public interface CommandConsole {
     /** Interrupts the command with this number, if it still runs. */
     void cancel(long command);
 
+    /**
+     * Tells it which attempt at a lesson is current, so that it can drop what belongs to an earlier one. It does not wait.
+     *
+     * @param began when the attempt began, in wall-clock milliseconds
+     */
+    default void followLesson(String name, long began) {}
+
     /** The HTML report of this name that a command has written. */
     Optional<Path> findReport(String name);
 
@@ -27,7 +34,8 @@ public interface CommandConsole {
     /**
      * One line of the transcript.
      *
-     * @param kind {@code command}, {@code output}, {@code failure}, or {@code report} with the name of a file
+     * @param kind {@code command}, {@code output}, {@code failure}, {@code report} with the name of a file, or
+     *     {@code clear} where the earlier lines were dropped
      * @param command the number of the command that it belongs to; 0 for none
      */
     record Line(String kind, String text, long command) {}

@@ -14,14 +14,20 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
 import turtlelab.classroom.action.CommandConsole;
 import turtlelab.classroom.command.CommandCompleter;
+import turtlelab.classroom.command.CommandEffect;
 import turtlelab.classroom.command.CommandProfile;
 import turtlelab.classroom.command.LabWorkspace;
+import turtlelab.classroom.command.ParsedCommand;
 import turtlelab.classroom.command.RefusedLineException;
 import turtlelab.classroom.journal.ConsoleLog;
 import turtlelab.classroom.store.BuiltInLessons;
 import turtlelab.common.base.DebugLog;
+import turtlelab.common.labclock.ClockSpeed;
+import turtlelab.labctl.fault.FaultStore;
+import turtlelab.labctl.lab.FaultDaemonProcess;
 import turtlelab.labctl.render.ExitCodes;
 
 /** The command box of one lab. Commands outlive the page that typed them, within limits. */
@@ -35,8 +41,23 @@ public final class CommandBox implements CommandConsole, AutoCloseable {
     private final TypedCommandRunner runner;
     private final ConsoleLog log;
     private final Deque<Thread> running = new ArrayDeque<>();
-    private final Map<Long, Thread> byCommand = new ConcurrentHashMap<>();
+    private final Map<Long, RunningCommand> byCommand = new ConcurrentHashMap<>();
     private final Map<String, String> exported = new ConcurrentSkipListMap<>();
+
+    /** Held while the command of a Run button runs. It is fair, so that they run in the order of the clicks. */
+    private final ReentrantLock runButtonTurn = new ReentrantLock(true);
+
+    private Optional<Attempt> attempt = Optional.empty();
+
+    private record Attempt(String lesson, long began) {}
+
+    /**
+     * A command that has not ended.
+     *
+     * @param began wall-clock milliseconds
+     * @param isMeta whether it concerns the lesson itself, and so may be the one that sets up a new attempt
+     */
+    private record RunningCommand(Thread thread, long began, boolean isMeta) {}
 
     public CommandBox(LabWorkspace workspace, CommandGate gate, ConsoleLog log) {
         this.workspace = workspace;
@@ -114,10 +135,14 @@ public final class CommandBox implements CommandConsole, AutoCloseable {
 
     private int execute(TypedCommand typed) {
         long command = log.begin(typed.text());
-        byCommand.put(command, Thread.currentThread());
+        var parsed = parseLabctl(typed);
+        byCommand.put(
+                command,
+                new RunningCommand(Thread.currentThread(), FaultStore.now(), parsed.effect() == CommandEffect.META));
         int exit;
         try {
-            exit = TypedCommandRunner.guard(it -> log.add(command, "failure", it), () -> runPipeline(typed, command));
+            exit = TypedCommandRunner.guard(
+                    it -> log.add(command, "failure", it), () -> runInTurn(typed, parsed, command));
         } catch (InterruptedException _) {
             exit = ExitCodes.INTERRUPTED;
         } catch (RuntimeException e) {
@@ -131,6 +156,27 @@ public final class CommandBox implements CommandConsole, AutoCloseable {
         byCommand.remove(command);
         log.end(command);
         return Thread.interrupted() ? ExitCodes.INTERRUPTED : exit;
+    }
+
+    /** The labctl command that a line begins with; one without an effect for any other program. */
+    private static ParsedCommand parseLabctl(TypedCommand typed) {
+        var words =
+                typed.stages().isEmpty() ? List.<String>of() : typed.stages().getFirst();
+        return ParsedCommand.ofRecorded(words.indexOf("labctl") == 0 ? words.subList(1, words.size()) : List.of());
+    }
+
+    /** While time is paused, a Run button does not wait: the command before it may need the message that it delivers. */
+    private int runInTurn(TypedCommand typed, ParsedCommand parsed, long command) throws InterruptedException {
+        if (!parsed.name().equals("labctl lesson run")
+                || new FaultDaemonProcess(workspace.folder()).pace() == ClockSpeed.HAND) {
+            return runPipeline(typed, command);
+        }
+        runButtonTurn.lockInterruptibly();
+        try {
+            return runPipeline(typed, command);
+        } finally {
+            runButtonTurn.unlock();
+        }
     }
 
     private int runPipeline(TypedCommand typed, long command) throws InterruptedException {
@@ -147,7 +193,28 @@ public final class CommandBox implements CommandConsole, AutoCloseable {
 
     @Override
     public void cancel(long command) {
-        Optional.ofNullable(byCommand.get(command)).ifPresent(Thread::interrupt);
+        Optional.ofNullable(byCommand.get(command)).ifPresent(it -> it.thread().interrupt());
+    }
+
+    /** A new attempt ends the commands that were started for the earlier lab, and another lesson also empties the box. */
+    @Override
+    public synchronized void followLesson(String name, long began) {
+        var earlier = attempt;
+        attempt = Optional.of(new Attempt(name, began));
+        if (earlier.isEmpty() || earlier.equals(attempt)) {
+            return;
+        }
+        var outdated = byCommand.values().stream()
+                .filter(it -> !it.isMeta() && it.began() < began)
+                .map(RunningCommand::thread)
+                .toList();
+        boolean isOtherLesson = !earlier.get().lesson().equals(name);
+        Thread.ofPlatform().daemon().name("command-box-reset").start(() -> {
+            interruptAndJoin(outdated);
+            if (isOtherLesson) {
+                log.clear();
+            }
+        });
     }
 
     @Override
@@ -194,9 +261,13 @@ public final class CommandBox implements CommandConsole, AutoCloseable {
         synchronized (this) {
             all = List.copyOf(running);
         }
-        all.forEach(Thread::interrupt);
+        interruptAndJoin(all);
+    }
+
+    private static void interruptAndJoin(List<Thread> threads) {
+        threads.forEach(Thread::interrupt);
         try {
-            for (var thread : all) {
+            for (var thread : threads) {
                 var _ = thread.join(STOP_TIMEOUT);
             }
         } catch (InterruptedException _) {

@@ -62,6 +62,14 @@ public final class ConsoleLog {
         notifyAll();
     }
 
+    /** Drops all lines, and tells the readers to do the same. */
+    public synchronized void clear() {
+        lines.clear();
+        length = 0;
+        hasDropped = false;
+        add("clear", "");
+    }
+
     /** Like the status, it counts as a line, so that no reader misses the change. */
     public synchronized void setRunning(int count) {
         running = count;

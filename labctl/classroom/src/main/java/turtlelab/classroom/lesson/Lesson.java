@@ -70,8 +70,7 @@ public record Lesson(
 
     /** All that it checks, waits for or captures. */
     public Stream<Clauses> clauses() {
-        var captured = captures.values().stream()
-                .flatMap(ValueCapture::clauses);
+        var captured = captures.values().stream().flatMap(ValueCapture::clauses);
         var awaited = setups().flatMap(it -> it.then().stream()).flatMap(LessonLine::clauses);
         return Stream.concat(steps.stream().flatMap(LessonStep::clauses), Stream.concat(captured, awaited));
     }

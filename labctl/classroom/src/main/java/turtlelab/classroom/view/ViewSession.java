@@ -16,6 +16,7 @@ import java.util.function.Supplier;
 import turtlelab.classroom.action.CommandConsole;
 import turtlelab.classroom.command.LabWorkspace;
 import turtlelab.classroom.console.TypedCommandRunner;
+import turtlelab.classroom.event.LabEvent;
 import turtlelab.classroom.incident.run.IncidentEventSource;
 import turtlelab.classroom.journal.EventJournal;
 import turtlelab.classroom.journal.EventLogFile;
@@ -54,6 +55,10 @@ public final class ViewSession implements AutoCloseable {
     private Optional<LabMonitor> observer = Optional.empty();
     private Optional<LiveLab> lab = Optional.empty();
     private Optional<Long> lastInUse = Optional.empty();
+    private volatile Optional<CommandConsole> console = Optional.empty();
+
+    /** Kept for a console that is attached after the sources have begun. */
+    private volatile Optional<LabEvent> latestLesson = Optional.empty();
 
     public ViewSession(LabWorkspace workspace, Optional<Duration> limit) {
         this(workspace, limit, Optional.empty());
@@ -75,7 +80,7 @@ public final class ViewSession implements AutoCloseable {
                 wall,
                 time,
                 HEARTBEAT,
-                eventLog.andThen(it -> recording.add(it, journal().view())));
+                eventLog.andThen(it -> recording.add(it, journal().view())).andThen(it -> tellConsole(it.event())));
         journal.restore(eventLog.read(wall.instant()));
         actions = new LabActionExecutor(journal, this::endpoint, this::runAndSignal);
     }
@@ -100,6 +105,8 @@ public final class ViewSession implements AutoCloseable {
     /** Prepares for a page, whose buttons and command box call the nodes from this process. */
     public ViewBackend toBackend(CommandConsole console) {
         GrpcWarmUp.start();
+        this.console = Optional.of(console);
+        latestLesson.ifPresent(this::tellConsole);
         return new ViewBackend(journal, actions, console, recordingFile);
     }
 
@@ -117,6 +124,14 @@ public final class ViewSession implements AutoCloseable {
     }
 
     /** Cached while the lab's record is unchanged, to reuse its connections. */
+    private void tellConsole(LabEvent event) {
+        if (event instanceof LabEvent.Lesson lesson && lesson.controls().isPresent()) {
+            latestLesson = Optional.of(lesson);
+            console.ifPresent(
+                    it -> it.followLesson(lesson.name(), lesson.controls().get().began()));
+        }
+    }
+
     private synchronized Optional<LiveLab> currentLab() {
         if (!workspace.folder().recorded().equals(lab.map(LiveLab::spec))) {
             lab = workspace.find();

@@ -32,6 +32,10 @@ public record ExerciseOptions(LabFolder folder) {
         if (!isEnabled()) {
             return Map.of();
         }
-        return Map.of(ResetRequest.VARIABLE, "on", CrashDetection.VARIABLE, crashDetection().toString());
+        return Map.of(
+                ResetRequest.VARIABLE,
+                "on",
+                CrashDetection.VARIABLE,
+                crashDetection().toString());
     }
 }

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  */
 public record LessonPlaceholders(ObservedLab lab, Map<String, String> values) {
     private static final String NAME_SUFFIX = ".name";
-private static final Pattern NAME = Pattern.compile("\\\\?\\{([a-z][a-z0-9.-]*)}");
+    private static final Pattern NAME = Pattern.compile("\\\\?\\{([a-z][a-z0-9.-]*)}");
 
     /** The start of a line up to braces that belong to a shell, to curl, to a Go template, or to awk or jq. */
     private static final Pattern FOREIGN = Pattern.compile("(?:[$%{]|\\b(?:awk|jq) [^`|]*)$");
@@ -49,13 +49,13 @@ private static final Pattern NAME = Pattern.compile("\\\\?\\{([a-z][a-z0-9.-]*)}
     public LessonPlaceholders with(Map<String, ValueCapture> captures, List<LessonObservation> history) {
         var all = new HashMap<>(values);
         captures.forEach((name, how) -> how.from(history).ifPresent(value -> {
-all.put(name, value);
-for (var node : lab.nodes()) {
-if (node.client().equals(value)) {
-all.put(name + NAME_SUFFIX, node.name());
-}
-}
-}));
+            all.put(name, value);
+            for (var node : lab.nodes()) {
+                if (node.client().equals(value)) {
+                    all.put(name + NAME_SUFFIX, node.name());
+                }
+            }
+        }));
         return new LessonPlaceholders(lab, all);
     }
 
@@ -70,7 +70,9 @@ all.put(name + NAME_SUFFIX, node.name());
     }
 
     private static boolean isDefined(String name, Collection<String> captures) {
-        return NODE_PLACEHOLDER.matcher(name).matches() || BUILT_IN.contains(name) || captures.stream().anyMatch(it -> name.equals(it) || name.equals(it + NAME_SUFFIX));
+        return NODE_PLACEHOLDER.matcher(name).matches()
+                || BUILT_IN.contains(name)
+                || captures.stream().anyMatch(it -> name.equals(it) || name.equals(it + NAME_SUFFIX));
     }
 
     /** Whether these braces are text: they follow a backslash, or another program defines their name. */

@@ -10,26 +10,26 @@ import java.util.stream.Stream;
  * participant chose. Until a follower has the entry, it is that of any follower.
  */
 public record ReplicaCapture(String key) implements ValueCapture {
-@Override
-public Optional<String> from(List<LessonObservation> history) {
-Optional<String> anyFollower = Optional.empty();
-for (var observation : history) {
-var lab = observation.scene();
-for (var node : lab.nodes()) {
-if (lab.leader().isEmpty() || node.name().equals(lab.leader())) {
-continue;
-}
-if (lab.fact(LabFact.ENTRY_INDEX, node.name(), key).isPresent()) {
-return Optional.of(node.client());
-}
-anyFollower = anyFollower.or(() -> Optional.of(node.client()));
-}
-}
-return anyFollower;
-}
+    @Override
+    public Optional<String> from(List<LessonObservation> history) {
+        Optional<String> anyFollower = Optional.empty();
+        for (var observation : history) {
+            var lab = observation.scene();
+            for (var node : lab.nodes()) {
+                if (lab.leader().isEmpty() || node.name().equals(lab.leader())) {
+                    continue;
+                }
+                if (lab.fact(LabFact.ENTRY_INDEX, node.name(), key).isPresent()) {
+                    return Optional.of(node.client());
+                }
+                anyFollower = anyFollower.or(() -> Optional.of(node.client()));
+            }
+        }
+        return anyFollower;
+    }
 
-@Override
-public Stream<Clauses> clauses() {
-return Stream.of(new Clauses(Map.of(CheckKeyword.ENTRY, key)));
-}
+    @Override
+    public Stream<Clauses> clauses() {
+        return Stream.of(new Clauses(Map.of(CheckKeyword.ENTRY, key)));
+    }
 }

@@ -9,8 +9,8 @@ public sealed interface ValueCapture permits ReplicaCapture, CapturePattern, Sta
     /** Returns the value that this history gives it, which is usually the latest one. */
     Optional<String> from(List<LessonObservation> history);
 
-/** Clauses that make the lab's observer measure what this needs. */
-default Stream<Clauses> clauses() {
-return Stream.of();
-}
+    /** Clauses that make the lab's observer measure what this needs. */
+    default Stream<Clauses> clauses() {
+        return Stream.of();
+    }
 }

@@ -13,7 +13,7 @@ import turtlelab.classroom.lesson.check.ValueCapture;
 /** A parser for the {@code learn} section of a lesson. */
 final class CaptureParser {
     private static final String FOLLOWER_WITH = "follower-with";
-private static final Map<String, StateCapture.Source> SOURCES = Map.of(
+    private static final Map<String, StateCapture.Source> SOURCES = Map.of(
             "value-of",
             StateCapture.Source.VALUE,
             "revision-of",
@@ -36,10 +36,10 @@ private static final Map<String, StateCapture.Source> SOURCES = Map.of(
             }
         }
         if (yaml.get(FOLLOWER_WITH).isPresent()) {
-yaml.allow(List.of(FOLLOWER_WITH));
-return new ReplicaCapture(yaml.get(FOLLOWER_WITH).text());
-}
-yaml.allow(List.of("ran", "said", "value-of", "revision-of", "metric", "lease", FOLLOWER_WITH));
+            yaml.allow(List.of(FOLLOWER_WITH));
+            return new ReplicaCapture(yaml.get(FOLLOWER_WITH).text());
+        }
+        yaml.allow(List.of("ran", "said", "value-of", "revision-of", "metric", "lease", FOLLOWER_WITH));
         if (!yaml.get("said").text().contains(CapturePattern.MARKER)) {
             throw yaml.get("said").error("write {} in place of the value to capture");
         }

@@ -87,6 +87,10 @@ export class CommandBox {
       if (this.#history.at(-1) !== text) this.#history.push(text);
       this.#position = this.#history.length;
     }
+    if (lines.some(({ kind }) => kind === "clear")) { // the server has dropped the lines before it
+      this.#transcript.markRunning(active);
+      this.#transcript.clear();
+    }
     this.#transcript.append(lines);
     this.#transcript.markRunning(active);
     for (const id of ["queue", "course-queue"]) write(byId(id), status);

@@ -10,7 +10,7 @@ const MAX_BLOCK_LINES = 3000;
 const TABLE = /\S {2,}\S|^[+|┌│├└]/;
 const WIDE_TABLE = /^[+|┌│├└].{120}/;
 
-/** @typedef {{kind: "command" | "output" | "failure" | "report", text: string, command: number}} Line */
+/** @typedef {{kind: "command" | "output" | "failure" | "report" | "clear", text: string, command: number}} Line */
 
 export class Transcript {
   #root = byId("transcript");
@@ -45,15 +45,21 @@ export class Transcript {
     }
   }
 
+  /** Removes all but the commands that still run. */
+  clear() {
+    this.#root.replaceChildren(...this.#root.querySelectorAll(".running"));
+  }
+
   /** @param {Line} line */
   #appendLine({ kind, text, command }) {
+    if (kind === "clear") return;
     if (command === 0) return this.#root.append(element("div", { class: `long ${kind}` }, text));
     const { title, lines } = this.#blockOf(command);
     // A Run button sends the number of its command, and the first line of output names the command.
     const isEcho = title.textContent?.startsWith("labctl lesson run") && text.startsWith("$ ");
     if (kind === "command" || isEcho) {
       title.textContent = visibleLines(text.replace(/^\$ /, ""));
-      if (/^clear\b/.test(text)) this.#root.replaceChildren(...this.#root.querySelectorAll(".running"));
+      if (/^clear\b/.test(text)) this.clear();
     } else if (kind === "report") {
       lines.append(element("div", {}, button(`Open ${text}`, () => this.#handlers.openReport(text))));
     } else {

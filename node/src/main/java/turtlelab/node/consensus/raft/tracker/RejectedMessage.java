@@ -50,7 +50,15 @@ public record RejectedMessage(long number, RaftMessage message, Reason reason, L
         /** Whether the sender is told. */
         boolean isRefusal() {
             return switch (this) {
-                case STALE_REQUEST, LOG_NEWER, ALREADY_VOTED, LEADER_KNOWN, LOG_TOO_SHORT, LOG_MISMATCH, SNAPSHOT_OLD, NOT_LEADING, PROPOSAL_REFUSED -> true;
+                case STALE_REQUEST,
+                        LOG_NEWER,
+                        ALREADY_VOTED,
+                        LEADER_KNOWN,
+                        LOG_TOO_SHORT,
+                        LOG_MISMATCH,
+                        SNAPSHOT_OLD,
+                        NOT_LEADING,
+                        PROPOSAL_REFUSED -> true;
                 default -> false;
             };
         }
