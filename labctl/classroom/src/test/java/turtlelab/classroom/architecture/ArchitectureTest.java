@@ -21,6 +21,7 @@ class ArchitectureTest implements LayeringRules {
             List.of("console"),
             List.of("incident.run"),
             List.of("lesson.run"),
+            List.of("lesson.observe"),
             List.of("store"),
             List.of("incident.canary", "lesson.engine"),
             List.of("host"),

@@ -18,6 +18,7 @@ import turtlelab.classroom.lesson.check.LessonObservation;
 import turtlelab.classroom.lesson.check.ObservedLab;
 import turtlelab.classroom.lesson.check.RecordedCommand;
 import turtlelab.classroom.lesson.format.InvalidLessonException;
+import turtlelab.classroom.lesson.observe.ObservationRecorder;
 import turtlelab.classroom.slowmotion.MoveLog;
 import turtlelab.classroom.slowmotion.RuleSwitch;
 import turtlelab.classroom.store.ProgressStore;
@@ -28,7 +29,6 @@ import turtlelab.labctl.lab.CommandLog;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.ProgramLocator;
-import turtlelab.labctl.teach.lesson.ObservationRecorder;
 
 /** A capture of one command run during a lesson, which it adds to the lesson's history. */
 public final class CommandCapture {

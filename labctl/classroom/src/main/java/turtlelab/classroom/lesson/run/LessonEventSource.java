@@ -20,6 +20,7 @@ import turtlelab.classroom.lesson.MarkdownHtml;
 import turtlelab.classroom.lesson.StepTools;
 import turtlelab.classroom.lesson.engine.MoveHistory;
 import turtlelab.classroom.lesson.format.InvalidLessonException;
+import turtlelab.classroom.lesson.observe.CheckTrigger;
 import turtlelab.classroom.store.ProgressStore;
 import turtlelab.common.base.ChangeSignal;
 import turtlelab.common.base.Clock;
@@ -28,7 +29,6 @@ import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.ProgramLocator;
-import turtlelab.labctl.teach.lesson.CheckTrigger;
 
 /** An event source that publishes the participant's progress. It checks the step when something has happened. */
 public final class LessonEventSource implements LabEventSource {

@@ -11,6 +11,7 @@ import turtlelab.classroom.lesson.LessonLine;
 import turtlelab.classroom.lesson.LessonProgress;
 import turtlelab.classroom.lesson.LessonSetup;
 import turtlelab.classroom.lesson.check.LessonPlaceholders;
+import turtlelab.classroom.lesson.observe.LabObserver;
 import turtlelab.classroom.slowmotion.MoveLog;
 import turtlelab.classroom.slowmotion.RuleSwitch;
 import turtlelab.classroom.slowmotion.SlowMotionMessages;
@@ -35,7 +36,6 @@ import turtlelab.labctl.lab.preflight.LabPreflight;
 import turtlelab.labctl.provider.LabProvider;
 import turtlelab.labctl.render.ProgressReporter;
 import turtlelab.labctl.setting.LabSettings;
-import turtlelab.labctl.teach.lesson.LabObserver;
 
 /**
  * A builder of a lesson's start state. Its nodes are existing machines, or local processes whose

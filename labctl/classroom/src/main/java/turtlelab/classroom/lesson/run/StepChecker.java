@@ -23,6 +23,8 @@ import turtlelab.classroom.lesson.engine.LessonState;
 import turtlelab.classroom.lesson.engine.MoveHistory;
 import turtlelab.classroom.lesson.engine.StepVerdict;
 import turtlelab.classroom.lesson.format.RawLesson;
+import turtlelab.classroom.lesson.observe.LabObserver;
+import turtlelab.classroom.lesson.observe.ObservationRecorder;
 import turtlelab.classroom.slowmotion.MoveLog;
 import turtlelab.classroom.store.ProgressStore;
 import turtlelab.labctl.fault.FaultStore;
@@ -30,8 +32,6 @@ import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.ProgramLocator;
 import turtlelab.labctl.lab.Seat;
-import turtlelab.labctl.teach.lesson.LabObserver;
-import turtlelab.labctl.teach.lesson.ObservationRecorder;
 
 /** A checker that evaluates the current step against the lab and records the participant's progress. */
 public final class StepChecker {

@@ -1,4 +1,4 @@
-package turtlelab.labctl.teach.lesson;
+package turtlelab.classroom.lesson.observe;
 
 import com.google.common.hash.Hashing;
 import com.google.common.io.MoreFiles;

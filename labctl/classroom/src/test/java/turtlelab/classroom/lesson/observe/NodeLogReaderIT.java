@@ -1,4 +1,4 @@
-package turtlelab.labctl.teach.lesson;
+package turtlelab.classroom.lesson.observe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,4 +1,4 @@
-package turtlelab.labctl.teach.lesson;
+package turtlelab.classroom.lesson.observe;
 
 import java.time.Duration;
 import java.util.Map;

@@ -1,4 +1,4 @@
-package turtlelab.labctl.teach.lesson;
+package turtlelab.classroom.lesson.observe;
 
 import java.util.HashMap;
 import java.util.List;

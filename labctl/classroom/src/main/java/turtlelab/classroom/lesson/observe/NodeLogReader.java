@@ -1,4 +1,4 @@
-package turtlelab.labctl.teach.lesson;
+package turtlelab.classroom.lesson.observe;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
