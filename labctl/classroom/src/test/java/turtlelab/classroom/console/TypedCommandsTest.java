@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static turtlelab.common.fixture.Eventually.eventually;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -25,23 +24,20 @@ import turtlelab.classroom.action.CommandConsole;
 import turtlelab.classroom.command.CommandInterpreter;
 import turtlelab.classroom.command.LabWorkspace;
 import turtlelab.classroom.command.ParsedCommand;
+import turtlelab.classroom.fixture.FakeWorkspace;
 import turtlelab.classroom.journal.ConsoleLog;
 import turtlelab.common.base.RecordingClock;
-import turtlelab.common.fixture.TestNetwork;
-import turtlelab.labctl.cli.Labctl;
-import turtlelab.labctl.lab.LabFile;
-import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.provider.CliSession;
-import turtlelab.labctl.provider.LabFinder;
 import turtlelab.labctl.render.ExitCodes;
 
 /** Tests of what the box makes of typed text. Its clients only print what they were given. */
-class CommandBoxIT {
+class TypedCommandsTest {
     @TempDir
     Path folder;
 
     private final ConsoleLog log = CommandBox.createLog();
-    private final String host = TestNetwork.allocate().address(2);
+    private FakeWorkspace participant;
+    private String url;
     private CommandBox box;
     private long last;
 
@@ -68,21 +64,23 @@ class CommandBoxIT {
     }
 
     @BeforeEach
-    void open() throws IOException {
-        var file = Files.writeString(folder.resolve(LabFile.NAME), "nodes: [{local: %s}]".formatted(host));
-        LabFolder.beside(file).record(LabFile.read(file));
-        var session = Labctl.session(Map.of("LAB_ROSTER", folder.toString()), folder);
-        box = new CommandBox(new LabWorkspace(LabFinder.in(session), new EchoInterpreter()), CommandGate.OPEN, log);
+    void open() throws IOException, InterruptedException {
+        participant = new FakeWorkspace(folder);
+        participant.up();
+        url = participant.lab().endpoint(participant.lab().spec().node("turtle1"));
+        box = new CommandBox(
+                new LabWorkspace(participant.workspace().finder(), new EchoInterpreter()), CommandGate.OPEN, log);
     }
 
     @AfterEach
     void close() {
         box.close();
+        participant.close();
     }
 
     /** Returns the output, with " / " between its lines. */
     private String type(String text) {
-        box.run(text.replace("⏎", "\n").replace("NODE", host + ":2379"));
+        box.run(text.replace("⏎", "\n").replace("NODE", url.replace("http://", "")));
         var update = eventually("the commands have ended", () -> log.poll(last), it -> it.running() == 0);
         last = update.last();
         return update.lines().stream()
@@ -172,7 +170,6 @@ class CommandBoxIT {
 
     @Test
     void theNameOfANodeStandsForItsEndpoint() {
-        var url = "http://" + host + ":2379";
 
         assertThat(type("etcdctl --endpoints turtle1 get turtle1")).endsWith(url + " / get / turtle1");
         assertThat(type("labctl ctl get a --endpoints=turtle1,turtle1")).endsWith("=" + url + "," + url);

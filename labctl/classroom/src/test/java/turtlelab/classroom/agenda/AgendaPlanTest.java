@@ -8,8 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalTime;
 import java.util.List;
-import java.util.Map;
 import java.util.OptionalLong;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,26 +19,35 @@ import turtlelab.classroom.lesson.LessonMarkdown;
 import turtlelab.classroom.lesson.format.RawLesson;
 import turtlelab.classroom.store.BuiltInLessons;
 import turtlelab.drivers.exec.LabException;
+import turtlelab.labctl.fixture.TestLabs;
 import turtlelab.labctl.lab.ProgramLocator;
 import turtlelab.labctl.lab.preflight.Diagnostic;
 
 /** Tests of agendas: their file, the check before a class, and the handout. */
-class AgendaPlanIT {
-    private static final ProgramLocator PROGRAMS = ProgramLocator.ofThisMachine(Map.of());
+class AgendaPlanTest {
+
     private static final long GB = 1_000_000_000;
 
     @TempDir
     Path folder;
 
+    private ProgramLocator programs;
+
+    @BeforeEach
+    void installFakePrograms() {
+        programs = TestLabs.surroundings(folder).programLocator();
+        TestLabs.writeProgram(folder.resolve("bin/turtled"), "3.5.30");
+    }
+
     private AgendaPlan load(String items) throws IOException {
         Files.writeString(folder.resolve("a.yaml"), "title: <b>Day</b>\nitems: " + items);
-        return AgendaPlan.load("a.yaml", folder, PROGRAMS);
+        return AgendaPlan.load("a.yaml", folder, programs);
     }
 
     @ParameterizedTest
     @CsvSource({"half-day, 12:30", "full-day, 17:00"})
     void aBuiltInAgendaEndsOnTime(String name, LocalTime end) {
-        var last = AgendaPlan.load(name, folder, PROGRAMS).entries().getLast();
+        var last = AgendaPlan.load(name, folder, programs).entries().getLast();
 
         assertThat(last.begin().plusMinutes(last.minutes())).isEqualTo(end);
     }
@@ -58,7 +67,7 @@ class AgendaPlanIT {
     @Test
     void theCommandOfAnIncidentHidesItsNameAndDrawsIt() throws IOException {
         var offer = load("[{incident: molasses}]").toRows(1).getFirst().offer();
-        var all = BuiltInLessons.incidents(PROGRAMS).sources();
+        var all = BuiltInLessons.incidents(programs).sources();
 
         assertThat(offer.message()).doesNotContain("molasses");
         long number = Long.parseLong(offer.message().replaceAll("\\D", ""));
@@ -66,7 +75,7 @@ class AgendaPlanIT {
     }
 
     private List<String> findProblems(String items, int seats) throws IOException {
-        return new AgendaCheck(load(items), PROGRAMS)
+        return new AgendaCheck(load(items), programs)
                 .examine(seats, OptionalLong.of(4 * GB)).stream()
                         .filter(Diagnostic::isProblem)
                         .map(Diagnostic::what)
@@ -124,7 +133,7 @@ class AgendaPlanIT {
 
     @Test
     void theNextLessonIsTheFinalTaskOfItsTrack() {
-        var lessons = BuiltInLessons.of(PROGRAMS);
+        var lessons = BuiltInLessons.of(programs);
         assertThat(lessons.after("quorum").map(RawLesson::name)).contains("basics-final");
         assertThat(lessons.after("basics-final").map(RawLesson::name)).contains("election");
         assertThat(lessons.after("raft-final").map(RawLesson::name)).contains("one-to-two");
@@ -157,7 +166,7 @@ class AgendaPlanIT {
 
     @Test
     void theHalfDayHasAFinalTaskAndPrintsCommandsInAtMostHalfOfItsSteps() {
-        var lessons = AgendaPlan.load("half-day", folder, PROGRAMS).entries().stream()
+        var lessons = AgendaPlan.load("half-day", folder, programs).entries().stream()
                 .flatMap(it -> it.lessons().stream())
                 .filter(it -> !it.isIncident())
                 .toList();
