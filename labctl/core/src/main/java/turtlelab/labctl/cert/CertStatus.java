@@ -15,13 +15,8 @@ import turtlelab.drivers.exec.LabException;
  * The result of validating a certificate.
  *
  * @param info empty if the certificate is unreadable
- * @param defect a phrase; empty if the certificate is valid
  */
-public record CertStatus(CertSubject subject, Optional<CertificateInfo> info, String defect) {
-    public static final String REVOKED = "revoked";
-
-    public static final String WRONG_CA_FILE = "installed with a ca.pem that lacks the lab's authority";
-
+public record CertStatus(CertSubject subject, Optional<CertificateInfo> info, CertProblem defect) {
     /** Validates the copy in the CA's own folder. */
     public static CertStatus of(LabCa ca, CertSubject subject) {
         return of(ca, subject, subject.hosts().stream().findFirst(), () -> Pem.certificates(ca.certificate(subject)));
@@ -32,24 +27,24 @@ public record CertStatus(CertSubject subject, Optional<CertificateInfo> info, St
             var info = new CertificateInfo(chain.get().getFirst());
             return new CertStatus(subject, Optional.of(info), defect(ca, info, host));
         } catch (TlsFileException | LabException e) {
-            return new CertStatus(subject, Optional.empty(), "unreadable (" + e.getMessage() + ")");
+            return new CertStatus(subject, Optional.empty(), CertProblem.other("unreadable (" + e.getMessage() + ")"));
         }
     }
 
-    private static String defect(LabCa ca, CertificateInfo info, Optional<String> host) {
+    private static CertProblem defect(LabCa ca, CertificateInfo info, Optional<String> host) {
         var now = Instant.now();
         if (!info.isSignedBy(Pem.certificates(ca.certificate(LabCa.SELF)).getFirst())) {
-            return "of another authority";
+            return CertProblem.other("of another authority");
         }
         if (Pem.revoked(ca.revocations()).contains(info.certificate().getSerialNumber())) {
-            return REVOKED;
+            return CertProblem.REVOKED;
         }
         if (info.validityError(now).isPresent()) {
-            return now.isAfter(info.notAfter()) ? "expired" : "not valid yet";
+            return CertProblem.other(now.isAfter(info.notAfter()) ? "expired" : "not valid yet");
         }
         return host.filter(it -> !info.isValidFor(it))
-                .map(it -> "for another host than " + it)
-                .orElse("");
+                .map(it -> CertProblem.other("for another host than " + it))
+                .orElse(CertProblem.NONE);
     }
 
     /** Whole days, rounded up. */

@@ -192,8 +192,8 @@ public record NodeCertificates(LabCa ca, Driver driver, NodeSpec node, String ad
         var all = new ArrayList<CertStatus>();
         for (var subject : subjects()) {
             var status = CertStatus.of(ca, subject, Optional.of(address()), () -> readCertificates(subject));
-            var defect = trustsLab ? status.defect() : CertStatus.WRONG_CA_FILE;
-            if (defect.isEmpty()) {
+            var defect = trustsLab ? status.defect() : CertProblem.WRONG_CA_FILE;
+            if (defect.isNone()) {
                 defect = findPairDefect(subject, status.info().orElseThrow());
             }
             all.add(new CertStatus(subject, status.info(), defect));
@@ -212,16 +212,19 @@ public record NodeCertificates(LabCa ca, Driver driver, NodeSpec node, String ad
         }
     }
 
-    private String findPairDefect(CertSubject subject, CertificateInfo info) {
+    private CertProblem findPairDefect(CertSubject subject, CertificateInfo info) {
         if (!subject.commonName().isEmpty() && !subject.commonName().equals(info.commonName())) {
-            return "without the common name '%s', which its peers require".formatted(subject.commonName());
+            return CertProblem.other(
+                    "without the common name '%s', which its peers require".formatted(subject.commonName()));
         }
         var file = Path.of(pathOnNode(ca.key(subject)).toString());
         try {
             var pair = new CertifiedKey(List.of(info.certificate()), Pem.privateKey(file, readText(ca.key(subject))));
-            return pair.isMatching(file) ? "" : "installed with the key of another certificate";
+            return pair.isMatching(file)
+                    ? CertProblem.NONE
+                    : CertProblem.other("installed with the key of another certificate");
         } catch (TlsFileException | LabException e) {
-            return "installed with an unreadable key (" + e.getMessage() + ")";
+            return CertProblem.other("installed with an unreadable key (" + e.getMessage() + ")");
         }
     }
 

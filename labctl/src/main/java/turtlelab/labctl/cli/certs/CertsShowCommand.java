@@ -49,7 +49,7 @@ final class CertsShowCommand implements Callable<Integer> {
         for (var it : certs.inspect()) {
             table.row(
                     it.subject().name(),
-                    state(it),
+                    it.defect().phrase(),
                     it.info()
                             .map(one -> LocalDate.ofInstant(one.notAfter(), ZoneOffset.UTC)
                                     .toString())
@@ -64,10 +64,6 @@ final class CertsShowCommand implements Callable<Integer> {
                         + certs.lab().authority().folder());
     }
 
-    private static String state(CertStatus it) {
-        return it.defect().isEmpty() ? "good" : it.defect();
-    }
-
     private static String issuedTo(CertificateInfo info) {
         var issuedTo = info.hosts().isEmpty() ? info.commonName() : String.join(" ", info.hosts());
         return issuedTo.isEmpty() ? "no user" : Printable.line(issuedTo);
@@ -76,7 +72,9 @@ final class CertsShowCommand implements Callable<Integer> {
     private static String json(List<CertStatus> inspections) {
         var all = JsonNodeFactory.instance.arrayNode();
         for (var it : inspections) {
-            var one = all.addObject().put("name", it.subject().name()).put("state", state(it));
+            var one = all.addObject()
+                    .put("name", it.subject().name())
+                    .put("state", it.defect().phrase());
             it.info().ifPresent(info -> {
                 one.put("expires", info.notAfter().toString()).put("commonName", info.commonName());
                 one.put("serial", info.certificate().getSerialNumber().toString(16));

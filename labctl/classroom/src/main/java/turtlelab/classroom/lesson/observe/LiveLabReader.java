@@ -128,7 +128,7 @@ record LiveLabReader(LiveLab lab, LabStatus status, Path scratch) implements Lab
         }
         return lab.spec().nodes().stream()
                 .flatMap(it -> lab.certificates(it).inspect().stream())
-                .map(it -> it.defect().isEmpty() ? it.daysLeft() : 0)
+                .map(it -> it.defect().isNone() ? it.daysLeft() : 0)
                 .min(Long::compare);
     }
 

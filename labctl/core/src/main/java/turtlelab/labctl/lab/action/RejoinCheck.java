@@ -79,9 +79,10 @@ record RejoinCheck(LiveLab lab) {
         }
         for (var certificate : lab.certificates(node).inspect()) {
             var name = certificate.subject().name();
-            if (!certificate.defect().isEmpty()) {
+            if (!certificate.defect().isNone()) {
                 throw refuse(
-                        "the certificate %s is %s".formatted(name, certificate.defect()),
+                        "the certificate %s is %s"
+                                .formatted(name, certificate.defect().phrase()),
                         "run `labctl certs renew %s`".formatted(name));
             }
         }

@@ -6,8 +6,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.labctl.cert.CertStatus;
+import turtlelab.labctl.cert.CertProblem;
 import turtlelab.labctl.cert.CertSubject;
+import turtlelab.labctl.lab.diagnosis.Evidence.Fact;
 import turtlelab.labctl.lab.status.MemberReport;
 import turtlelab.labctl.lab.status.NodeReport;
 
@@ -48,7 +49,7 @@ final class CauseFinder {
                     Cause.DATA_DIVERGED,
                     "a new member differs too, so the Raft log does not match the other members' databases"));
         }
-        if (evidence.isRelayDown() && !status.isHealthy()) {
+        if (evidence.shows(Fact.RELAY_DOWN) && !status.isHealthy()) {
             findings.add(Finding.of(Cause.RELAY_DOWN, "the fault daemon, which relays the nodes' traffic, has died"));
         }
         if (!evidence.restoredMachines().isEmpty() && !status.isHealthy()) {
@@ -108,15 +109,17 @@ final class CauseFinder {
 
     private static Optional<Finding> examineCertificate(Evidence.Certificate certificate) {
         var subject = certificate.subject();
-        boolean isValid = certificate.defect().isEmpty();
+        boolean isValid = certificate.defect().isNone();
         if (isValid && certificate.daysLeft() > EXPIRY_WARNING_DAYS) {
             return Optional.empty();
         }
-        var state = isValid ? "expires within %d days".formatted(certificate.daysLeft()) : "is " + certificate.defect();
+        var state = isValid
+                ? "expires within %d days".formatted(certificate.daysLeft())
+                : "is " + certificate.defect().phrase();
         var finding = Finding.of(Cause.CERTIFICATE, "the certificate %s %s".formatted(subject.name(), state))
                 .about(List.of(subject.name()));
         boolean isOfUser = subject.hosts().isEmpty() && !subject.equals(CertSubject.CLIENT_NO_CN);
-        boolean isIntended = isOfUser && certificate.defect().equals(CertStatus.REVOKED);
+        boolean isIntended = isOfUser && certificate.defect().kind() == CertProblem.Kind.REVOKED;
         return Optional.of(isValid || isIntended ? finding.asNote() : finding);
     }
 

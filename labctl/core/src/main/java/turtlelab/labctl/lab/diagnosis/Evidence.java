@@ -8,6 +8,7 @@ import java.util.function.Predicate;
 import turtlelab.common.client.NodeStatus;
 import turtlelab.common.quorum.Voters;
 import turtlelab.drivers.api.NodeSpec;
+import turtlelab.labctl.cert.CertProblem;
 import turtlelab.labctl.cert.CertSubject;
 import turtlelab.labctl.cert.LabCa;
 import turtlelab.labctl.lab.status.LabStatus;
@@ -17,10 +18,7 @@ import turtlelab.labctl.lab.status.MemberReport;
  * Everything that a diagnosis is derived from.
  *
  * @param certificates those of a lab with TLS
- * @param hashesAgree whether all members are known to have the same keys
  * @param divergedReplacement a node that has differed from the older members since it was replaced
- * @param isNewMinority whether the member list is that of a new cluster, which most nodes were never part of
- * @param hasRun whether the lab remembers that its nodes have formed a cluster
  * @param interruptedRestore the arguments of a {@code labctl restart} that has moved data and has not finished
  * @param restoredMachines the nodes whose machines have returned to a snapshot since labctl last started them
  * @param differences a line for each key in which the members differ, if no majority of them agrees
@@ -31,25 +29,30 @@ record Evidence(
         List<NodeEvidence> nodes,
         List<Certificate> certificates,
         LabConditions conditions,
-        boolean isRelayDown,
-        boolean hashesAgree,
+        Set<Fact> facts,
         Optional<NodeSpec> divergedReplacement,
-        boolean isNewMinority,
-        boolean hasRun,
         Optional<List<String>> interruptedRestore,
         List<NodeSpec> restoredMachines,
         List<String> differences,
         Optional<NextNode> next) {
 
-    /**
-     * The state of one certificate.
-     *
-     * @param defect a phrase; empty if it is valid
-     */
-    record Certificate(CertSubject subject, String defect, long daysLeft) {
+    /** A statement about the whole lab that was found to be true. */
+    enum Fact {
+        /** Nodes run, but the fault daemon, which relays their Raft messages, has died. */
+        RELAY_DOWN,
+        /** All members are known to have the same keys. */
+        HASHES_AGREE,
+        /** The member list is that of a new cluster, which most nodes were never part of. */
+        NEW_MINORITY,
+        /** The lab remembers that its nodes have formed a cluster. */
+        HAS_RUN
+    }
+
+    /** The state of one certificate. */
+    record Certificate(CertSubject subject, CertProblem defect, long daysLeft) {
         /** Whether it keeps the node from its peers or from labctl. */
         boolean blocks(NodeSpec node) {
-            return !defect.isEmpty()
+            return !defect.isNone()
                     && (subject.matches(node.name())
                             || subject.equals(LabCa.SELF)
                             || subject.equals(CertSubject.CLIENT_NO_CN));
@@ -57,6 +60,10 @@ record Evidence(
     }
 
     record NextNode(String name, MemberReport member) {}
+
+    boolean shows(Fact fact) {
+        return facts.contains(fact);
+    }
 
     NodeEvidence of(NodeSpec node) {
         return nodes.stream().filter(it -> it.node().equals(node)).findFirst().orElseThrow();

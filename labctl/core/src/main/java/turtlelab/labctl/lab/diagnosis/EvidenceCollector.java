@@ -1,9 +1,11 @@
 package turtlelab.labctl.lab.diagnosis;
 
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import turtlelab.common.base.InParallel;
 import turtlelab.drivers.api.NodeSpec;
@@ -18,6 +20,7 @@ import turtlelab.labctl.lab.RecoveryRecord;
 import turtlelab.labctl.lab.SettingEdit;
 import turtlelab.labctl.lab.SharedLoopback;
 import turtlelab.labctl.lab.SignalRecord;
+import turtlelab.labctl.lab.diagnosis.Evidence.Fact;
 import turtlelab.labctl.lab.preflight.AddressCheck;
 import turtlelab.labctl.lab.preflight.Diagnostic;
 import turtlelab.labctl.lab.status.ClusterProbe;
@@ -60,15 +63,29 @@ record EvidenceCollector(LiveLab lab, LabConditions conditions) {
                 InParallel.map(nodes, it -> needsDatabase(it, status, mayRestore) ? withContents(it, mayRestore) : it),
                 inspectCertificates(status),
                 conditions,
-                status.hasRunningNode() && lab.faultDaemon().hasDied(),
-                hashes.showsAgreement(status),
+                collectFacts(status, hashes),
                 new ClusterRecord(lab).findDiverged(status),
-                new ClusterRecord(lab).isNewMinority(status),
-                new ClusterRecord(lab).hasRun(),
                 recovery.isUnfinished() ? Optional.of(recovery.readArguments()) : Optional.empty(),
                 lab.spec().nodes().stream().filter(lab.driver()::isRestored).toList(),
                 KeyComparison.fetch(lab, disputed, hashes),
                 findNextNode(status));
+    }
+
+    private Set<Fact> collectFacts(LabStatus status, HashComparison hashes) {
+        var facts = EnumSet.noneOf(Fact.class);
+        if (status.hasRunningNode() && lab.faultDaemon().hasDied()) {
+            facts.add(Fact.RELAY_DOWN);
+        }
+        if (hashes.showsAgreement(status)) {
+            facts.add(Fact.HASHES_AGREE);
+        }
+        if (new ClusterRecord(lab).isNewMinority(status)) {
+            facts.add(Fact.NEW_MINORITY);
+        }
+        if (new ClusterRecord(lab).hasRun()) {
+            facts.add(Fact.HAS_RUN);
+        }
+        return facts;
     }
 
     private static NodeEvidence ofAbsent(NodeSpec node) {

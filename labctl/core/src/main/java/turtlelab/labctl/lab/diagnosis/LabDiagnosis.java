@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lab.diagnosis.Evidence.Fact;
 import turtlelab.labctl.lab.preflight.Diagnostic;
 import turtlelab.labctl.lab.status.LabStatus;
 
@@ -42,9 +43,9 @@ public record LabDiagnosis(
             checks.add(Diagnostic.ok("all %d certificates are valid, and the nodes have the right keys and CA files"
                     .formatted(evidence.certificates().size())));
         }
-        if (evidence.hashesAgree() && evidence.status().members().size() > 1) {
+        if (evidence.shows(Fact.HASHES_AGREE) && evidence.status().members().size() > 1) {
             checks.add(Diagnostic.ok("all members have the same hash of their keys"));
-        } else if (!evidence.hashesAgree() && evidence.status().isHealthy()) {
+        } else if (!evidence.shows(Fact.HASHES_AGREE) && evidence.status().isHealthy()) {
             checks.add(Diagnostic.note("the keys were not compared, since not all members gave a comparable hash", ""));
         }
         return new LabDiagnosis(

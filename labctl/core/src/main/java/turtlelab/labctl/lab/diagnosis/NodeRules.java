@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import turtlelab.labctl.lab.NodeConf;
 import turtlelab.labctl.lab.SettingEdit;
+import turtlelab.labctl.lab.diagnosis.Evidence.Fact;
 import turtlelab.labctl.lab.status.ExitError;
 import turtlelab.labctl.lab.status.LabStatus;
 import turtlelab.labctl.lab.status.LoggedError;
@@ -11,7 +12,10 @@ import turtlelab.labctl.lab.status.MemberReport;
 import turtlelab.labctl.lab.status.NodeReport;
 import turtlelab.labctl.lab.status.Symptom;
 
-/** The rules that name the cause of one node's symptom. */
+/**
+ * The rules that name the cause of one node's symptom. Within a method, the first rule that applies wins. An edited
+ * setting that can explain the symptom comes before any other cause, because undoing the edit is the safest repair.
+ */
 final class NodeRules {
 
     private static final String UNEXPLAINED_STOP =
@@ -45,11 +49,7 @@ final class NodeRules {
             case PAUSED -> Optional.of(note(Cause.PAUSED));
             case MACHINE_LOST -> Optional.of(problem(Cause.MACHINE_LOST));
             case DISPLACED -> Optional.of(explainTakenAddress());
-            case REMOVED ->
-                Optional.of(
-                        evidence.isNewMinority() && report.process().isEmpty()
-                                ? explainStopBesideNewCluster()
-                                : explainRemoval());
+            case REMOVED -> Optional.of(explainRemoval());
             case SHORT_LOG -> Optional.of(problem(Cause.DATA_DAMAGED));
             case COPY, OTHER_CLUSTER -> Optional.of(problem(Cause.FOREIGN_DATA));
             case DIVERGED, DISPUTED -> Optional.of(problem(Cause.DATA_DIVERGED));
@@ -67,7 +67,7 @@ final class NodeRules {
         if (conditions.interferes()) {
             return problem(conditions.isSlowed() ? Cause.SLOWED_TIME : Cause.FAULT);
         }
-        if (evidence.isRelayDown()) {
+        if (evidence.shows(Fact.RELAY_DOWN)) {
             return problem(Cause.RELAY_DOWN);
         }
         if (!evidence.restoredMachines().isEmpty()) {
@@ -80,8 +80,11 @@ final class NodeRules {
                 .orElseGet(() -> new UnknownCause(evidence, node).ofCutOff());
     }
 
-    /** A node that has changed both its name and its URL is not recognized in the member list. */
     private Finding explainRemoval() {
+        if (evidence.shows(Fact.NEW_MINORITY) && report.process().isEmpty()) {
+            return explainStopBesideNewCluster();
+        }
+        // A node that has changed both its name and its URL is not recognized in the member list.
         boolean mayBeListed =
                 status.otherMembers().stream().anyMatch(it -> it.member().started());
         return settings.blame(mayBeListed ? node.editsOf(NodeConf.PEER_URLS) : List.of(), "no member has its peer URL")
@@ -91,12 +94,13 @@ final class NodeRules {
     /** A node was never removed from a cluster that was founded without it, and may have the majority's keys. */
     private Finding explainStopBesideNewCluster() {
         var finding = explainStop();
-        return finding.cause() != Cause.STOPPED
-                ? finding
-                : problem(
-                        Cause.STOPPED,
-                        "it is stopped, and the running cluster was founded without it."
-                                + " Replace it instead of starting it only if you want that cluster's keys");
+        if (finding.cause() != Cause.STOPPED) {
+            return finding;
+        }
+        return problem(
+                Cause.STOPPED,
+                "it is stopped, and the running cluster was founded without it."
+                        + " Replace it instead of starting it only if you want that cluster's keys");
     }
 
     private Finding explainTakenAddress() {
@@ -144,7 +148,7 @@ final class NodeRules {
             return false;
         }
         if (status.members().isEmpty()) {
-            return evidence.hasRun()
+            return evidence.shows(Fact.HAS_RUN)
                     || evidence.nodes().stream()
                             .anyMatch(it ->
                                     it.data().hasWal() || it.data().database().revision() > 1);
@@ -165,9 +169,7 @@ final class NodeRules {
             case DISK_FULL -> problem(Cause.DISK_FULL, symptom);
             case OUT_OF_MEMORY -> problem(Cause.OUT_OF_MEMORY, symptom);
             case DISK_ERROR -> named.orElse(problem(Cause.DISK_ERROR, symptom));
-            case DENIED ->
-                named.orElse(
-                        hasBadCertificate() ? problem(Cause.CERTIFICATE, symptom) : problem(Cause.DISK_ERROR, symptom));
+            case DENIED -> named.orElseGet(() -> explainDenial(symptom));
             case FILE_LIMIT -> problem(Cause.FILE_LIMIT, symptom);
             case LOCKED -> explainLock(symptom);
             case ADDRESS_IN_USE ->
@@ -176,10 +178,7 @@ final class NodeRules {
             case VERSION -> problem(Cause.VERSION, symptom);
             case TLS -> named.orElseGet(() -> explainTlsError(symptom));
             case REMOVED -> problem(Cause.REMOVED, symptom);
-            case SHORT_LOG ->
-                evidence.hasRunningCopy(node.node())
-                        ? problem(Cause.STOPPED, symptom + "; a node on a copy of its data has answered in its place")
-                        : problem(Cause.DATA_DAMAGED, symptom);
+            case SHORT_LOG -> explainShortLog(symptom);
             case DAMAGED_DATA ->
                 settings.blame(suspectDirectories(), symptom).orElse(problem(Cause.DATA_DAMAGED, symptom));
             case OTHER, NOT_STARTED -> named.orElseGet(() -> explainOtherFailure(symptom));
@@ -197,6 +196,18 @@ final class NodeRules {
         return settings.blame(
                         node.data().leftBehind().isPresent() ? node.editsOf(NodeConf.DIRECTORIES) : List.of(), symptom)
                 .orElse(problem(Cause.DATA_LOCKED, symptom));
+    }
+
+    private Finding explainDenial(String symptom) {
+        return problem(hasBadCertificate() ? Cause.CERTIFICATE : Cause.DISK_ERROR, symptom);
+    }
+
+    /** The leader expects more entries than the node has. Its data is intact if a copy of it has acknowledged them. */
+    private Finding explainShortLog(String symptom) {
+        if (evidence.hasRunningCopy(node.node())) {
+            return problem(Cause.STOPPED, symptom + "; a node on a copy of its data has answered in its place");
+        }
+        return problem(Cause.DATA_DAMAGED, symptom);
     }
 
     private Finding explainTlsError(String symptom) {
@@ -270,7 +281,7 @@ final class NodeRules {
     /** A closed port also keeps out the member that is to replace the node's present one. */
     Optional<Finding> findClosedPort() {
         var closed = node.network().closed();
-        if (closed.isEmpty() || evidence.isRelayDown()) {
+        if (closed.isEmpty() || evidence.shows(Fact.RELAY_DOWN)) {
             return Optional.empty();
         }
         var text = report.process().isPresent()
@@ -280,7 +291,10 @@ final class NodeRules {
                 .about(closed));
     }
 
-    /** A move is completed if a quorum can take the update. Half a move is undone. */
+    /**
+     * The user has begun to move the node to another peer URL. If the node's settings are complete and a quorum can
+     * update the member list, the advice is to finish the move. Otherwise it is to undo the edits.
+     */
     private Finding explainWrongPeerUrl(MemberReport member, String url) {
         var symptom = "the member list has the peer URL %s, but it listens at %s"
                 .formatted(String.join(",", member.member().peerUrls()), url);

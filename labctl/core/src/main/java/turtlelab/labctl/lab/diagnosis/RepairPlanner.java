@@ -6,8 +6,9 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.labctl.cert.CertStatus;
+import turtlelab.labctl.cert.CertProblem;
 import turtlelab.labctl.cert.LabCa;
+import turtlelab.labctl.lab.diagnosis.Evidence.Fact;
 import turtlelab.labctl.lab.diagnosis.RepairStep.Action;
 import turtlelab.labctl.lab.diagnosis.RepairStep.Loss;
 import turtlelab.labctl.lab.status.NodeReport;
@@ -154,7 +155,7 @@ record RepairPlanner(Evidence evidence, List<Finding> findings) {
         return evidence.nodes().stream()
                 .map(NodeEvidence::node)
                 .filter(node -> evidence.certificates().stream()
-                        .anyMatch(it -> it.blocks(node) && it.defect().equals(CertStatus.WRONG_CA_FILE)));
+                        .anyMatch(it -> it.blocks(node) && it.defect().kind() == CertProblem.Kind.WRONG_CA_FILE));
     }
 
     /** A member can return only once its copy is stopped, and the leader has forgotten what the copy acknowledged. */
@@ -259,7 +260,7 @@ record RepairPlanner(Evidence evidence, List<Finding> findings) {
         var disarm = QuotaRules.disarm();
         if (!with(Cause.CORRUPT_ALARM).isEmpty()) {
             return List.of(
-                    evidence.hashesAgree()
+                    evidence.shows(Fact.HASHES_AGREE)
                             ? disarm.withRemark("since all members have the same hash")
                             : RepairStep.run(Action.INVESTIGATE, "ctl", "endpoint", "hashkv")
                                     .withRemark("to find the member that differs, which labctl could not"));

@@ -7,6 +7,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import turtlelab.labctl.lab.NodeConf;
 import turtlelab.labctl.lab.NodeUrls;
+import turtlelab.labctl.lab.diagnosis.Evidence.Fact;
 import turtlelab.labctl.lab.status.Symptom;
 
 /** The causes and the plan that are expected for each kind of evidence. */
@@ -125,7 +126,7 @@ final class DiagnosisTable {
                 }),
                 new Row("a dead relay", "3:relay-down relay-down", "up", it -> {
                     it.node(3).show(Symptom.NO_LEADER).closed = List.of("host:2380");
-                    it.isRelayDown = true;
+                    it.facts.add(Fact.RELAY_DOWN);
                 }));
     }
 
@@ -246,7 +247,7 @@ final class DiagnosisTable {
                         it -> it.node(3).show(Symptom.CORRUPT_ALARM)),
                 new Row("an alarm without hashes", "3:corrupt-alarm", "ctl endpoint hashkv", it -> {
                     it.node(3).show(Symptom.CORRUPT_ALARM);
-                    it.hashesAgree = false;
+                    it.facts.remove(Fact.HASHES_AGREE);
                 }));
     }
 
@@ -289,7 +290,7 @@ final class DiagnosisTable {
                 new Row("a new cluster beside the stopped majority", "2:stopped 3:stopped", "up", it -> {
                     it.node(2).show(Symptom.REMOVED);
                     it.node(3).show(Symptom.REMOVED);
-                    it.isNewMinority = true;
+                    it.facts.add(Fact.NEW_MINORITY);
                 }),
                 new Row(
                         "a minority beside an unstarted member",

@@ -5,10 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import turtlelab.labctl.cert.CertStatus;
+import turtlelab.labctl.cert.CertProblem;
 import turtlelab.labctl.cert.CertSubject;
 import turtlelab.labctl.cert.LabCa;
 import turtlelab.labctl.lab.NodeConf;
+import turtlelab.labctl.lab.diagnosis.Evidence.Fact;
 import turtlelab.labctl.lab.preflight.Diagnostic;
 import turtlelab.labctl.lab.status.Symptom;
 
@@ -37,18 +38,18 @@ class DiagnosisWordingTest {
 
     @Test
     void aDeadRelayDoesNotStartAWipedNode() throws Exception {
-        lab.isRelayDown = true;
+        lab.facts.add(Fact.RELAY_DOWN);
         third.wipe();
         assertThat(text()).contains("`labctl start turtle1 turtle2`");
     }
 
     @Test
     void aCertificateIsWarnedOfForTwoWeeksAndAUsersRevocationIsNoProblem() throws Exception {
-        lab.certificates.add(new Evidence.Certificate(LabCa.SELF, "", 15));
+        lab.certificates.add(new Evidence.Certificate(LabCa.SELF, CertProblem.NONE, 15));
         assertThat(diagnose().checks().toString()).contains("all 1 certificates are valid");
         lab.certificates.add(
-                new Evidence.Certificate(new CertSubject("ada", "ada", List.of()), CertStatus.REVOKED, 99));
-        lab.certificates.set(0, new Evidence.Certificate(LabCa.SELF, "", 14));
+                new Evidence.Certificate(new CertSubject("ada", "ada", List.of()), CertProblem.REVOKED, 99));
+        lab.certificates.set(0, new Evidence.Certificate(LabCa.SELF, CertProblem.NONE, 14));
 
         assertThat(diagnose().findings()).hasSize(2).noneMatch(Finding::isProblem);
         assertThat(diagnose().checks().toString()).doesNotContain("certificates");

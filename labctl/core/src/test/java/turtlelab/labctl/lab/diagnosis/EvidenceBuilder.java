@@ -2,18 +2,22 @@ package turtlelab.labctl.lab.diagnosis;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import turtlelab.common.client.NodeStatus;
 import turtlelab.common.client.RemoteMember;
 import turtlelab.drivers.api.NodeProcess;
 import turtlelab.drivers.api.NodeSpec;
+import turtlelab.labctl.cert.CertProblem;
 import turtlelab.labctl.cert.CertSubject;
 import turtlelab.labctl.fixture.TestLabs;
 import turtlelab.labctl.lab.NodeConf;
 import turtlelab.labctl.lab.NodeUrls;
 import turtlelab.labctl.lab.SettingEdit;
+import turtlelab.labctl.lab.diagnosis.Evidence.Fact;
 import turtlelab.labctl.lab.preflight.Diagnostic;
 import turtlelab.labctl.lab.status.ExitError;
 import turtlelab.labctl.lab.status.LabStatus;
@@ -30,14 +34,11 @@ final class EvidenceBuilder {
     final List<MemberReport> otherMembers = new ArrayList<>();
     final List<Evidence.Certificate> certificates = new ArrayList<>();
     LabConditions conditions = LabConditions.NONE;
-    boolean isRelayDown;
-    boolean isNewMinority;
-    boolean hasRun;
+    final Set<Fact> facts = EnumSet.of(Fact.HASHES_AGREE);
     Optional<List<String>> interruptedRestore = Optional.empty();
     List<NodeSpec> restoredMachines = List.of();
     List<String> differences = List.of();
     Optional<NodeSpec> divergedReplacement = Optional.empty();
-    boolean hashesAgree = true;
     Optional<Evidence.NextNode> next = Optional.empty();
 
     /** One node with its member. */
@@ -197,10 +198,10 @@ final class EvidenceBuilder {
     }
 
     EvidenceBuilder expire(String certificate) {
-        return spoil(certificate, "expired");
+        return spoil(certificate, CertProblem.other("expired"));
     }
 
-    EvidenceBuilder spoil(String certificate, String defect) {
+    EvidenceBuilder spoil(String certificate, CertProblem defect) {
         certificates.add(new Evidence.Certificate(new CertSubject(certificate, "", List.of("host")), defect, 99));
         return this;
     }
@@ -232,11 +233,8 @@ final class EvidenceBuilder {
                 nodes.stream().map(Node::evidence).toList(),
                 certificates,
                 conditions,
-                isRelayDown,
-                hashesAgree,
+                facts,
                 divergedReplacement,
-                isNewMinority,
-                hasRun,
                 interruptedRestore,
                 restoredMachines,
                 differences,

@@ -2,8 +2,9 @@ package turtlelab.labctl.lab.diagnosis;
 
 import java.util.List;
 import java.util.Optional;
-import turtlelab.labctl.cert.CertStatus;
+import turtlelab.labctl.cert.CertProblem;
 import turtlelab.labctl.lab.diagnosis.DiagnosisTable.Row;
+import turtlelab.labctl.lab.diagnosis.Evidence.Fact;
 import turtlelab.labctl.lab.status.NodeLogProbe;
 import turtlelab.labctl.lab.status.Symptom;
 
@@ -28,7 +29,7 @@ final class EvidenceDiagnosisTable {
                         "repair-host | restart --empty (all-keys)",
                         it -> {
                             it.nodes.forEach(node -> node.wipe());
-                            it.hasRun = true;
+                            it.facts.add(Fact.HAS_RUN);
                         }),
                 new Row("an interrupted restore", "restore-interrupted", "restart --from a.db", it -> {
                     it.nodes.forEach(node -> node.show(Symptom.STOPPED));
@@ -112,14 +113,14 @@ final class EvidenceDiagnosisTable {
                         "a key that does not fit",
                         "3:certificate certificate",
                         "certs renew turtle3-peer; up",
-                        it -> it.spoil("turtle3-peer", "wrong")
+                        it -> it.spoil("turtle3-peer", CertProblem.other("wrong"))
                                 .node(3)
                                 .exit("tls: private key does not match public key")),
                 new Row(
                         "the CA file of another lab",
                         "3:certificate certificate",
                         "certs renew turtle3-peer; restart turtle3",
-                        it -> it.spoil("turtle3-peer", CertStatus.WRONG_CA_FILE)
+                        it -> it.spoil("turtle3-peer", CertProblem.WRONG_CA_FILE)
                                 .node(3)
                                 .hang("x509: unknown authority")),
                 new Row(

@@ -16,6 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import turtlelab.common.client.KeyHash;
+import turtlelab.labctl.lab.diagnosis.Evidence.Fact;
 import turtlelab.labctl.lab.preflight.Diagnostic;
 import turtlelab.labctl.lab.status.HashComparison;
 import turtlelab.labctl.lab.status.Symptom;
@@ -157,7 +158,9 @@ class LabDiagnosisTest {
     @CsvSource({"true, OK", "false, NOTE"})
     void hashesThatCouldNotBeComparedAreNotCalledEqual(boolean agree, Diagnostic.Level level) {
         var lab = new EvidenceBuilder(3);
-        lab.hashesAgree = agree;
+        if (!agree) {
+            lab.facts.remove(Fact.HASHES_AGREE);
+        }
 
         assertThat(LabDiagnosis.of(lab.build()).checks())
                 .extracting(Diagnostic::level)

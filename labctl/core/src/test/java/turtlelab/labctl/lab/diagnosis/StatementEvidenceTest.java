@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import turtlelab.labctl.cert.CertProblem;
 import turtlelab.labctl.lab.status.NodeLogProbe;
 import turtlelab.labctl.lab.status.Symptom;
 
@@ -55,7 +56,7 @@ class StatementEvidenceTest {
 
     @Test
     void onlyWhatWasTestedIsRuledOut() {
-        lab.spoil("turtle3-peer", "");
+        lab.spoil("turtle3-peer", CertProblem.NONE);
         third.hang("surprise");
         assertThat(text()).contains("a port that is closed to labctl", "its certificates with their keys and CA file");
         third.hang("x509: certificate signed by unknown authority").arePortsTested = false;
