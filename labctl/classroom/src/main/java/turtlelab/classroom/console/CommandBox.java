@@ -14,8 +14,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.ReentrantLock;
 import turtlelab.classroom.action.CommandConsole;
+import turtlelab.classroom.action.RunButtonQueue;
 import turtlelab.classroom.command.CommandCompleter;
 import turtlelab.classroom.command.CommandEffect;
 import turtlelab.classroom.command.CommandProfile;
@@ -43,9 +43,7 @@ public final class CommandBox implements CommandConsole, AutoCloseable {
     private final Deque<Thread> running = new ArrayDeque<>();
     private final Map<Long, RunningCommand> byCommand = new ConcurrentHashMap<>();
     private final Map<String, String> exported = new ConcurrentSkipListMap<>();
-
-    /** Held while the command of a Run button runs. It is fair, so that they run in the order of the clicks. */
-    private final ReentrantLock runButtonTurn = new ReentrantLock(true);
+    private final RunButtonQueue runButtons = new RunButtonQueue();
 
     private Optional<Attempt> attempt = Optional.empty();
 
@@ -165,18 +163,12 @@ public final class CommandBox implements CommandConsole, AutoCloseable {
         return ParsedCommand.ofRecorded(words.indexOf("labctl") == 0 ? words.subList(1, words.size()) : List.of());
     }
 
-    /** While time is paused, a Run button does not wait: the command before it may need the message that it delivers. */
     private int runInTurn(TypedCommand typed, ParsedCommand parsed, long command) throws InterruptedException {
-        if (!parsed.name().equals("labctl lesson run")
-                || new FaultDaemonProcess(workspace.folder()).pace() == ClockSpeed.HAND) {
+        if (!parsed.name().equals("labctl lesson run")) {
             return runPipeline(typed, command);
         }
-        runButtonTurn.lockInterruptibly();
-        try {
-            return runPipeline(typed, command);
-        } finally {
-            runButtonTurn.unlock();
-        }
+        boolean isTimePaused = new FaultDaemonProcess(workspace.folder()).pace() == ClockSpeed.HAND;
+        return runButtons.run(isTimePaused, () -> runPipeline(typed, command));
     }
 
     private int runPipeline(TypedCommand typed, long command) throws InterruptedException {

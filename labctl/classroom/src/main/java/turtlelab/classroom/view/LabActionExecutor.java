@@ -11,6 +11,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import turtlelab.classroom.action.ActionExecutor;
 import turtlelab.classroom.action.LabAction;
+import turtlelab.classroom.action.RunButtonQueue;
 import turtlelab.classroom.journal.EventJournal;
 import turtlelab.drivers.exec.LabException;
 
@@ -23,8 +24,8 @@ public final class LabActionExecutor implements ActionExecutor {
     private static final Duration LOCK_TIMEOUT = Duration.ofSeconds(20);
 
     /**
-     * These skip the lock: a client may wait for a clock step, and a command for a held message. A call for
-     * help waits for nothing.
+     * The commands that skip the lock. A client may wait for a step of the clock, which must not wait for that client,
+     * and a call for the trainer's help must not wait at all.
      */
     private static final Set<String> UNQUEUED = Set.of("ctl", "time", "room");
 
@@ -33,6 +34,7 @@ public final class LabActionExecutor implements ActionExecutor {
     private final CommandRunner runner;
     private final Semaphore permits = new Semaphore(MAX_CONCURRENT);
     private final ReentrantLock lock = new ReentrantLock(true);
+    private final RunButtonQueue runButtons = new RunButtonQueue();
 
     /** Runs labctl. */
     public interface CommandRunner {
@@ -77,8 +79,10 @@ public final class LabActionExecutor implements ActionExecutor {
         }
         try {
             var args = new ActionCommands(journal.view(), endpoints).of(action);
-            boolean isUnqueued = UNQUEUED.contains(args.getFirst()) || action.verb() == LabAction.Type.LESSON_RUN;
-            return isUnqueued ? run(args) : runLocked(args, confirmed);
+            if (action.verb() == LabAction.Type.LESSON_RUN) {
+                return runButtons.run(journal.view().rate() == 0, () -> run(args));
+            }
+            return UNQUEUED.contains(args.getFirst()) ? run(args) : runLocked(args, confirmed);
         } catch (LabException e) {
             return new Outcome("", Status.FAILED, String.valueOf(e.getMessage()));
         } finally {

@@ -123,7 +123,6 @@ public final class ViewSession implements AutoCloseable {
         return lastInUse.filter(it -> time.since(it).compareTo(GRACE) > 0).isPresent();
     }
 
-    /** Cached while the lab's record is unchanged, to reuse its connections. */
     private void tellConsole(LabEvent event) {
         if (event instanceof LabEvent.Lesson lesson && lesson.controls().isPresent()) {
             latestLesson = Optional.of(lesson);
@@ -132,6 +131,7 @@ public final class ViewSession implements AutoCloseable {
         }
     }
 
+    /** Cached while the lab's record is unchanged, to reuse its connections. */
     private synchronized Optional<LiveLab> currentLab() {
         if (!workspace.folder().recorded().equals(lab.map(LiveLab::spec))) {
             lab = workspace.find();

@@ -1,14 +1,20 @@
 package turtlelab.classroom.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static turtlelab.common.fixture.Eventually.eventually;
 
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import turtlelab.classroom.action.ActionExecutor;
 import turtlelab.classroom.action.ActionExecutor.Status;
 import turtlelab.classroom.action.LabAction;
@@ -167,6 +173,40 @@ class LabActionExecutorTest {
     @Test
     void anAnswerIsNeverParsedAsAnOption() {
         assertThat(whatIf(LabAction.Type.LESSON_ANSWER, "--seat=1").command()).startsWith("labctl lesson answer -- ");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, '1 begins,1 ends,2 begins,2 ends'", "0, '1 begins,2 begins,2 ends,1 ends'"})
+    void aRunButtonWaitsForTheOneBeforeItUnlessTimeIsPaused(double rate, String order) {
+        journal.publish(new LabEvent.Clock(rate, true, ""));
+        var seen = new CopyOnWriteArrayList<String>();
+        var firstMayEnd = new CompletableFuture<Void>();
+        var buttons = new LabActionExecutor(journal, name -> name, args -> {
+            seen.add(args.getLast() + " begins");
+            if (args.getLast().equals("1")) {
+                firstMayEnd.join();
+            }
+            seen.add(args.getLast() + " ends");
+            return new LabActionExecutor.RunResult(0, "");
+        });
+
+        press(buttons, "1");
+        eventually("the first command runs", () -> !seen.isEmpty());
+        var second = press(buttons, "2");
+        eventually(
+                "the second one waits or has ended",
+                () -> !second.isAlive() || second.getState() == Thread.State.WAITING);
+        firstMayEnd.complete(null);
+
+        eventually("both have ended", () -> seen.size() == 4);
+        assertThat(String.join(",", seen)).isEqualTo(order);
+    }
+
+    private static Thread press(LabActionExecutor buttons, String number) {
+        var click = new LabAction(LabAction.Type.LESSON_RUN, List.of(number));
+        return Thread.ofPlatform()
+                .name("run-button")
+                .start(new FutureTask<>(() -> buttons.perform(click, Optional.empty())));
     }
 
     @Test
