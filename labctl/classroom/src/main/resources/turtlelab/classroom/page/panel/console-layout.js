@@ -21,11 +21,6 @@ export class ConsoleLayout {
       this.show(!this.isOpen);
       byId("line").focus();
     };
-    // On the stage the output covers the messages, so it makes way for the next move.
-    addEventListener("click", ({ target }) => {
-      const isOutside = target instanceof Element && target.closest("main, #hands, #drive, #speed");
-      if (this.#isStage && isOutside) this.show(false);
-    });
     this.#grip.onpointerdown = ({ pointerId }) => this.#grip.setPointerCapture(pointerId);
     this.#grip.onpointermove = ({ pointerId, clientY }) => {
       if (this.#grip.hasPointerCapture(pointerId)) this.#resize(100 * (1 - clientY / innerHeight));
@@ -40,6 +35,7 @@ export class ConsoleLayout {
 
   /** @param {Scene} scene */
   draw({ journal: { latest }, isStage }) {
+    if (isStage !== this.#isStage) byId(isStage ? "sequence" : "grip").after(byId("transcript"));
     this.#isStage = isStage;
     const hasWork = Boolean(latest.lesson?.name || latest.lab?.nodes.length);
     if (!this.#momentChanged(isStage, hasWork, isStage && latest.lesson?.step)) return;
