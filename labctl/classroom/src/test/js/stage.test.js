@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { entryLabel } from "../../main/resources/turtlelab/classroom/page/draw/logs.js";
 import { displayName } from "../../main/resources/turtlelab/classroom/page/draw/messages.js";
 import { findNextMove } from "../../main/resources/turtlelab/classroom/page/model/exchanges.js";
 import { findCaption } from "../../main/resources/turtlelab/classroom/page/model/lesson-phase.js";
@@ -60,4 +61,9 @@ test("the headline waits for the prediction", () => {
 test("the response that deposes a leader is not called a heartbeat response", () => {
   assert.equal(displayName("heartbeat-answer", { round: 0 }), "stale leader refused");
   assert.equal(displayName("heartbeat-answer", { round: 3 }), "heartbeat response");
+});
+
+test("an entry is labelled with its value, if the node has reported one", () => {
+  assert.equal(entryLabel({ index: 9, term: 2, kind: "put", key: "color", value: "green" }), "color=green");
+  assert.equal(entryLabel({ index: 9, term: 2, kind: "delete", key: "color" }), "color");
 });

@@ -110,6 +110,15 @@ public record RaftStatusReport(
     /** The end of a node's log. */
     public record LogTail(long last, long commit, long applied, List<LogLine> entries) {}
 
-    /** A summary of a log entry: its kind and the start of its key, if it has one. */
-    public record LogLine(long index, long term, String kind, String key) {}
+    /**
+     * A summary of a log entry: its kind, and the start of its key and of its value, if it has them.
+     *
+     * @param value empty also in the report of a node of an earlier release
+     */
+    public record LogLine(
+            long index,
+            long term,
+            String kind,
+            String key,
+            @JsonSetter(nulls = Nulls.AS_EMPTY) String value) {}
 }

@@ -12,13 +12,16 @@ import turtlelab.node.state.corruption.HashCheckpoint;
 import turtlelab.node.state.mvcc.Operation;
 import turtlelab.node.state.v2.V2Command;
 
-/** A summary of a log entry: its kind and key. It never includes values or passwords. */
-record EntrySummary(String kind, String key) {
+/**
+ * A summary of a log entry: its kind, its key, and the value of a v3 put. It includes no password and no value that an
+ * authenticated user has written, because the lab's view needs no login.
+ */
+record EntrySummary(String kind, String key, String value) {
 
-    private static final int MAX_KEY_BYTES = 80;
+    private static final int MAX_BYTES = 80;
 
     private EntrySummary(String kind) {
-        this(kind, "");
+        this(kind, "", "");
     }
 
     static RaftStatusReport.LogLine of(RaftEntry entry) {
@@ -27,7 +30,8 @@ record EntrySummary(String kind, String key) {
             case MEMBERSHIP -> new EntrySummary("members");
             case COMMAND -> ofCommand(entry.data());
         };
-        return new RaftStatusReport.LogLine(entry.index(), entry.term(), summary.kind(), summary.key());
+        return new RaftStatusReport.LogLine(
+                entry.index(), entry.term(), summary.kind(), summary.key(), summary.value());
     }
 
     private static EntrySummary ofCommand(Bytes data) {
@@ -40,7 +44,7 @@ record EntrySummary(String kind, String key) {
 
     private static EntrySummary ofCommand(Command command) {
         return switch (command) {
-            case Command.Authenticated(var _, var inner) -> ofCommand(inner);
+            case Command.Authenticated(var _, var inner) -> ofCommand(inner).withValue("");
             case Command.Write(var operation) -> ofOperation(operation);
             case Command.WriteInTerm(var operation, var _) -> ofOperation(operation);
             case Command.V2(var change) -> ofV2(change);
@@ -59,7 +63,7 @@ record EntrySummary(String kind, String key) {
 
     private static EntrySummary ofOperation(Operation operation) {
         return switch (operation) {
-            case Operation.Put put -> keyed("put", put.key());
+            case Operation.Put put -> keyed("put", put.key()).withValue(abbreviate(put.value()));
             case Operation.Delete delete -> keyed("delete", delete.range().key());
             case Operation.Range range -> keyed("range", range.range().key());
             case Operation.Txn txn ->
@@ -67,7 +71,8 @@ record EntrySummary(String kind, String key) {
                         "txn",
                         txn.success().isEmpty()
                                 ? ""
-                                : ofOperation(txn.success().getFirst()).key());
+                                : ofOperation(txn.success().getFirst()).key(),
+                        "");
         };
     }
 
@@ -81,7 +86,14 @@ record EntrySummary(String kind, String key) {
     }
 
     private static EntrySummary keyed(String kind, Bytes key) {
-        int length = Math.min(key.length(), MAX_KEY_BYTES);
-        return new EntrySummary(kind, new String(key.raw(), 0, length, UTF_8));
+        return new EntrySummary(kind, abbreviate(key), "");
+    }
+
+    private EntrySummary withValue(String shown) {
+        return new EntrySummary(kind, key, shown);
+    }
+
+    private static String abbreviate(Bytes text) {
+        return new String(text.raw(), 0, Math.min(text.length(), MAX_BYTES), UTF_8);
     }
 }

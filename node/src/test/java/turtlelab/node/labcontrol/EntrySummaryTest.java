@@ -12,6 +12,7 @@ import turtlelab.node.consensus.RaftEntry;
 import turtlelab.node.replica.codec.CommandCodec;
 import turtlelab.node.replica.codec.ProposalId;
 import turtlelab.node.state.Command;
+import turtlelab.node.state.auth.AuthInfo;
 import turtlelab.node.state.corruption.HashCheckpoint;
 import turtlelab.node.state.mvcc.Operation;
 
@@ -22,13 +23,22 @@ class EntrySummaryTest {
     }
 
     @Test
-    void aWriteShowsTheBeginningOfItsKeyAndNotItsValue() {
-        var put = new Operation.Put(Bytes.utf8("k".repeat(200)), Bytes.utf8("v"), 0, false, false, false);
+    void aWriteShowsTheBeginningOfItsKeyAndOfItsValue() {
+        var put = new Operation.Put(Bytes.utf8("k".repeat(200)), Bytes.utf8("v".repeat(200)), 0, false, false, false);
         assertThat(summary(new Command.Write(put)))
-                .isEqualTo(new RaftStatusReport.LogLine(7, 2, "put", "k".repeat(80)));
+                .isEqualTo(new RaftStatusReport.LogLine(7, 2, "put", "k".repeat(80), "v".repeat(80)));
         var txn = new Operation.Txn(List.of(), List.of(put), List.of());
         assertThat(summary(new Command.Write(txn)))
-                .isEqualTo(new RaftStatusReport.LogLine(7, 2, "txn", "k".repeat(80)));
+                .isEqualTo(new RaftStatusReport.LogLine(7, 2, "txn", "k".repeat(80), ""));
+    }
+
+    @Test
+    void theValueOfAnAuthenticatedUserIsNotShown() {
+        var put = new Operation.Put(Bytes.utf8("k"), Bytes.utf8("secret"), 0, false, false, false);
+        var ann = new AuthInfo(AuthInfo.Method.JWT, "ann", 7);
+
+        assertThat(summary(new Command.Authenticated(ann, new Command.Write(put))))
+                .isEqualTo(new RaftStatusReport.LogLine(7, 2, "put", "k", ""));
     }
 
     @Test

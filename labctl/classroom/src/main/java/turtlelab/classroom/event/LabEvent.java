@@ -303,8 +303,9 @@ public sealed interface LabEvent {
      *
      * @param kind such as {@code put}, {@code members}, {@code empty}
      * @param key empty where it has none
+     * @param value the start of a put's value, if the node reports it
      */
-    record Entry(long index, long term, String kind, String key) {}
+    record Entry(long index, long term, String kind, String key, Optional<String> value) {}
 
     /** A member of the cluster; one that never started goes by its node's name, or its ID. */
     record Member(String id, String name, boolean learner, boolean started) {}

@@ -140,7 +140,12 @@ final class RaftEventEmitter {
 
     private void emitLog(RaftStatusReport.LogTail log, boolean whole) {
         var fresh = log.entries().stream()
-                .map(it -> new LabEvent.Entry(it.index(), it.term(), it.kind(), it.key()))
+                .map(it -> new LabEvent.Entry(
+                        it.index(),
+                        it.term(),
+                        it.kind(),
+                        it.key(),
+                        Optional.of(it.value()).filter(value -> !value.isEmpty())))
                 .toList();
         busy = !tail.isEmpty() && fresh.size() >= RaftStatusReport.BURST_ENTRIES;
         updateTail(fresh, log.last());

@@ -23,7 +23,7 @@ class RaftEventEmitterTest {
     /** Feeds a report of a node whose log ends with these entries of one term. */
     private void report(long millis, RaftStatusReport.RaftRole role, long term, long first, long last) {
         var lines = LongStream.rangeClosed(first, last)
-                .mapToObj(index -> new RaftStatusReport.LogLine(index, term, "put", "k"))
+                .mapToObj(index -> new RaftStatusReport.LogLine(index, term, "put", "k", "v"))
                 .toList();
         var statusReport = new RaftStatusReport(
                 new RaftStatusReport.RoleState("a", role, term, "b", "a"),

@@ -50,7 +50,7 @@ public final class ViewFixtures {
     /** Entries of these terms, from an index on. */
     public static LabEvent.Log log(String name, long commit, long from, long... terms) {
         var entries = IntStream.range(0, terms.length)
-                .mapToObj(i -> new LabEvent.Entry(from + i, terms[i], "put", "k"))
+                .mapToObj(i -> new LabEvent.Entry(from + i, terms[i], "put", "k", Optional.empty()))
                 .toList();
         return new LabEvent.Log(name, Optional.of(from + terms.length - 1), commit, commit, entries);
     }

@@ -106,25 +106,43 @@ export function entryName({ kind, key }) {
   return key || (kind === "empty" ? "no-op" : INTERNAL.has(kind) ? "setup" : kind);
 }
 
+/**
+ * An entry's name with the value that it writes, which tells the writes of one key apart.
+ * @param {Entry} entry
+ */
+export function entryLabel(entry) {
+  return entry.value ? `${entryName(entry)}=${entry.value}` : entryName(entry);
+}
+
 /** @param {Cell} cell */
 function cell({ index, stage, entry, lost, diverged }) {
   const kind = entry && (INTERNAL.get(entry.kind) ?? entry.kind);
-  const what = entry ? `term ${entry.term}, ${kind} ${entry.key ?? ""}`.trim() : "";
-  const history = lost && `replaces ${entryName(lost)} of term ${lost.term}`;
+  const what = entry ? `term ${entry.term}, ${kind} ${entry.key ? entryLabel(entry) : ""}`.trim() : "";
+  const history = lost && `replaces ${entryLabel(lost)} of term ${lost.term}`;
   const words = [what, STAGES[stage], diverged && "differs from another committed entry", history]
     .filter(Boolean).join(", ");
   const sign = stage === "untold" ? "?" : String(entry?.term ?? "");
   const box = element("span", { class: `entry ${stage}`, "aria-hidden": "true" }, sign);
   box.classList.toggle("internal", INTERNAL.has(entry?.kind ?? ""));
   box.classList.toggle("diverged", diverged === true);
-  if (entry) box.append(element("bdi", { class: "key" }, entryName(entry)));
+  if (entry) box.append(content(entry));
   const spoken = element("span", { class: "spoken" }, words);
   const made = element("td", { title: `${index}: ${words}` }, tint(box, entry?.term), spoken);
   if (lost) {
-    const struck = `${lost.term} ${entryName(lost)}`;
+    const struck = `${lost.term} ${entryLabel(lost)}`;
     made.append(element("s", { class: "overwritten", "aria-hidden": "true" }, struck));
   }
   return made;
+}
+
+/**
+ * The value has a line of its own, because a cell is too narrow for the key and the value.
+ * @param {Entry} entry
+ */
+function content(entry) {
+  const name = element("bdi", { class: "key" }, entryName(entry));
+  if (!entry.value) return name;
+  return element("span", { class: "pair" }, name, element("bdi", { class: "value" }, entry.value));
 }
 
 /**

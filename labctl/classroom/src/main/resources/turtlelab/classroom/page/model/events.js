@@ -10,7 +10,7 @@
  * @typedef {{type: "role", name: string, role: RaftRole, term: number, leader?: string,
  *   vote?: string}} Role
  * @typedef {{type: "patience", name: string, left: number, length: number}} Patience
- * @typedef {{index: number, term: number, kind: string, key?: string}} Entry
+ * @typedef {{index: number, term: number, kind: string, key?: string, value?: string}} Entry
  * @typedef {{type: "log", name: string, last?: number, commit: number, applied: number,
  *   entries?: Entry[]}} Log
  * @typedef {{type: "message", number: number, from: string, to: string, kind: string,
