@@ -84,6 +84,30 @@ class LabActionExecutorTest {
                 .isEqualTo("labctl ctl --endpoints http://t1 move-leader at2");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            SLOW             | t1   | fault add delay t1 200ms                   | every write would wait
+            SLOW             | t2   | fault add delay t2 200ms                   | only its own clients would wait
+            DROP_INBOUND     | t2   | fault add isolate t2 --one-way in          | receive nothing
+            DROP_OUTBOUND    | t2   | fault add isolate t2 --one-way out         | reach no peer
+            DISK_SLOW        | t2   | fault add disk-slow t2 500ms               | would take longer
+            DISK_FULL        | t2   | fault add disk-full t2                     | would exit
+            HEAL             | 3    | fault heal 3                               | catch up
+            REPLACE          | t2   | replace t2                                 | without its old data
+            ADD              | ''   | add                                        | quorum
+            DELETE           | t2 k | ctl --endpoints http://t2 del k            | once a majority has it
+            TIME_TIMEOUT     | t2   | time timeout t2                            | expires at once
+            LESSON_RETRY     | 2    | lesson retry --step 2                      | with a new lab
+            INCIDENT_HINT    | ''   | incident hint                              | costs
+            INCIDENT_GIVE_UP | ''   | incident finish --give-up                  | scores 0
+            """)
+    void aButtonShowsItsCommandAndItsEffect(LabAction.Type type, String args, String command, String effect) {
+        var forecast = args.isEmpty() ? whatIf(type) : whatIf(type, args.split(" ", -1));
+
+        assertThat(forecast.command()).isEqualTo("labctl " + command);
+        assertThat(forecast.sentence()).contains(effect);
+    }
+
     @Test
     void aRemovedTurtleIsNotPromisedToComeBack() {
         journal.publish(new LabEvent.Members(List.of(new LabEvent.Member("at1", "t1", false, true))));
