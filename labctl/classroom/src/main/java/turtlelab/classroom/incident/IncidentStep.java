@@ -1,5 +1,6 @@
 package turtlelab.classroom.incident;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
@@ -77,6 +78,7 @@ public record IncidentStep(
     }
 
     /** Whether it concerns the exercise or labctl itself, and not the cluster. */
+    @JsonIgnore
     public boolean isMeta() {
         return command().effect() == CommandEffect.META;
     }

@@ -65,6 +65,17 @@ class IncidentSessionTest {
     }
 
     @Test
+    void aClosedAttemptIsReadBackWithItsSteps() throws Exception {
+        participant.up();
+        ran(2000, "restart", 0);
+        var report = session().report().ended(AttemptRecord.State.REPAIRED, 0);
+
+        store.close(report);
+
+        assertThat(store.last()).contains(report);
+    }
+
+    @Test
     void thePageShowsTheHintsThatWerePaidFor() {
         var hints = session().hint();
 
