@@ -135,10 +135,7 @@ function cell({ index, stage, entry, lost, diverged }) {
   return made;
 }
 
-/**
- * The value has a line of its own, because a cell is too narrow for the key and the value.
- * @param {Entry} entry
- */
+/** @param {Entry} entry */
 function content(entry) {
   const name = element("bdi", { class: "key" }, entryName(entry));
   if (!entry.value) return name;
