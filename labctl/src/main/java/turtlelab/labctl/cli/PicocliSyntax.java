@@ -19,7 +19,7 @@ public final class PicocliSyntax implements LabctlSyntax {
         try {
             return toCommand(line.parseArgs(Labctl.normalize(line, words)));
         } catch (CommandLine.ParameterException e) {
-            throw new CommandSyntaxException(e);
+            throw new CommandSyntaxException(new UsageErrorHandler(e).describe());
         }
     }
 

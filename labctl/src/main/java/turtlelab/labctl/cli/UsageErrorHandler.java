@@ -29,10 +29,12 @@ record UsageErrorHandler(ParameterException failure) {
         var command = failure.getCommandLine().getCommandSpec();
         var name = command.qualifiedName();
         var help = "See `labctl help" + name.substring(command.root().name().length()) + "`.";
-        return List.of(name + ": " + describe(command), help);
+        return List.of(name + ": " + describe(), help);
     }
 
-    private String describe(CommandSpec command) {
+    /** The error alone, with a suggestion if there is one. */
+    String describe() {
+        var command = failure.getCommandLine().getCommandSpec();
         return switch (failure) {
             case UnmatchedArgumentException e
             when !command.subcommands().isEmpty() -> unknownCommand(command, e.getUnmatched());

@@ -1,6 +1,7 @@
 package turtlelab.classroom.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
 import java.util.Map;
@@ -58,6 +59,12 @@ class CommandEffectTest {
             """)
     void aLineHasTheEffectOfItsRow(String line, CommandEffect effect) {
         assertThat(parse(line).unwrapExec().effect()).isEqualTo(effect);
+    }
+
+    @Test
+    void aMistypedCommandGetsTheSuggestionOfTheTerminal() {
+        assertThatThrownBy(() -> LabctlSyntax.load().parse(List.of("strat", "turtle1")))
+                .hasMessageContaining("labctl start");
     }
 
     @Test

@@ -4,7 +4,7 @@ package turtlelab.classroom.command;
 public final class CommandSyntaxException extends RefusedLineException {
     private static final long serialVersionUID = 1;
 
-    public CommandSyntaxException(Exception parserError) {
-        super(String.valueOf(parserError.getMessage()));
+    public CommandSyntaxException(String message) {
+        super(message);
     }
 }

@@ -95,7 +95,7 @@ public record ParsedCommand(String name, Map<String, List<String>> flags, List<S
                 default -> LabctlSyntax.load().parse(args);
             };
         } catch (GoFlagException | CtlException e) {
-            throw new CommandSyntaxException(e);
+            throw new CommandSyntaxException(String.valueOf(e.getMessage()));
         }
     }
 

@@ -25,7 +25,7 @@ public final class AllowListSyntax implements LabctlSyntax {
             } else if (operands.isEmpty() && CommandRule.ALL.containsKey(name + " " + word)) {
                 name += " " + word;
             } else if (name.equals("labctl")) {
-                throw new CommandSyntaxException(new IllegalArgumentException("unknown command " + word));
+                throw new CommandSyntaxException("unknown command " + word);
             } else {
                 operands.add(word);
             }
