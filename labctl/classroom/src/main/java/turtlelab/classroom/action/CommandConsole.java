@@ -16,7 +16,8 @@ public interface CommandConsole {
     void cancel(long command);
 
     /**
-     * Tells it which attempt at a lesson is current, so that it can drop what belongs to an earlier one. It does not wait.
+     * Tells the console which attempt at a lesson is current, so that it can drop what belongs to an earlier one. The
+     * call does not block.
      *
      * @param began when the attempt began, in wall-clock milliseconds
      */

@@ -188,7 +188,7 @@ public final class CommandBox implements CommandConsole, AutoCloseable {
         Optional.ofNullable(byCommand.get(command)).ifPresent(it -> it.thread().interrupt());
     }
 
-    /** A new attempt ends the commands that were started for the earlier lab, and another lesson also empties the box. */
+    /** A new attempt ends the commands that were started for the earlier lab. Another lesson also empties the box. */
     @Override
     public synchronized void followLesson(String name, long began) {
         var earlier = attempt;

@@ -13,8 +13,8 @@ import turtlelab.common.text.Printable;
  */
 public record UndoPlan(List<Move> kept, List<Move> undone) {
     /**
-     * Plans to take back the last command or click. Running time cannot be repeated, so it is taken back with everything
-     * after it.
+     * Plans to take back the last command or click. Running time cannot be repeated, so it is taken back with
+     * everything after it.
      */
     static Optional<UndoPlan> ofLastCommand(List<Move> moves) {
         int last = -1;

@@ -4,7 +4,8 @@ import java.util.List;
 import turtlelab.node.consensus.RaftMessage;
 
 /**
- * A message that a node has refused, ignored or taken only the term from, and why. It is for display, never for decisions.
+ * A message that a node has refused, ignored or taken only the term from, and why. It is for display, never for
+ * decisions.
  *
  * @param number counts the node's rejections, from 1
  * @param message without its payload
