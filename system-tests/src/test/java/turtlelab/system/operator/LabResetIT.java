@@ -171,7 +171,7 @@ class LabResetIT {
         var player = new LessonPlayer(terminal, folder, "replication");
         var requests = List.of("lease grant 600", "role add app", "user add ada:secret", "compaction 1", "txn");
         for (var request : requests) {
-            player.send("turtle1", request, "\nput color blue\n\n\n");
+            player.propose("turtle1", request, "\nput color blue\n\n\n");
         }
         player.run("time deliver --to turtle2 --no-delay");
         var before = player.describeLogs();

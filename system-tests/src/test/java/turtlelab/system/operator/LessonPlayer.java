@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import turtlelab.classroom.slowmotion.TimeController;
 import turtlelab.common.base.Json;
@@ -96,18 +97,26 @@ final class LessonPlayer {
     /** Sends a request, and returns when the node has received it. The response may need further moves. */
     void send(String node, String request) {
         if (!isDone()) {
-            send(node, request, "");
+            send(node, request, "", RaftStatusReport::calls);
         }
     }
 
-    /** Sends a request that may read this standard input, also in a step that is done. */
-    void send(String node, String request, String input) {
-        var before = nodes().get(node).calls();
+    /**
+     * Sends a write that may read this input, also in a step that is done. It returns when the leader has appended the
+     * entry, or has begun the ReadIndex round that comes before the change of a password.
+     */
+    void propose(String leader, String request, String input) {
+        send(leader, request, input, it -> List.of(it.log().last(), it.confirmingRead()));
+    }
+
+    /** The client runs in the background. It has reached the node when this part of the node's report changes. */
+    private void send(String node, String request, String input, Function<RaftStatusReport, ?> sign) {
+        var before = sign.apply(nodes().get(node));
         var line = "ctl --endpoints=%s %s".formatted(lab.endpoint(lab.spec().node(node)), request);
         var client = Thread.ofPlatform().daemon().start(() -> terminal.labctl(line, input));
         eventually(
                 node + " receives " + request,
-                () -> !client.isAlive() || !nodes().get(node).calls().equals(before));
+                () -> !client.isAlive() || !sign.apply(nodes().get(node)).equals(before));
         check();
     }
 
