@@ -5,6 +5,7 @@ import static turtlelab.common.fixture.Eventually.eventually;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -53,10 +54,14 @@ final class LessonPlayer {
         return time.nodes();
     }
 
-    /** The entries of each running node. */
-    Map<String, String> describeLogs() {
-        var logs = new TreeMap<String, String>();
-        nodes().forEach((name, report) -> logs.put(name, report.log().entries().toString()));
+    /** The entries of each running node, without those that a new cluster writes in no fixed order. */
+    Map<String, List<RaftStatusReport.LogLine>> describeLogs() {
+        var logs = new TreeMap<String, List<RaftStatusReport.LogLine>>();
+        for (var node : nodes().entrySet()) {
+            var entries = new ArrayList<>(node.getValue().log().entries());
+            entries.removeIf(it -> it.kind().matches("name|version"));
+            logs.put(node.getKey(), entries);
+        }
         return logs;
     }
 
