@@ -13,6 +13,11 @@
   <artifactId>classroom</artifactId>
   <name>Turtle Lab: view, lessons, incidents and room</name>
 
+  <properties>
+    <pitest.classes>*.lesson.engine.*,*.LessonProgress,*.RepairVerdict,*.IncidentScore,*.SeatPolicy</pitest.classes>
+    <pitest.tests>*.lesson.engine.*Test,*.classroom.incident.*Test,*.SeatPolicyTest</pitest.tests>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.turtlelab</groupId>
@@ -125,11 +130,11 @@
       <!-- For installed packages; a checkout reads the folder itself. -->
       <resource>
         <directory>../lessons</directory>
-        <targetPath>turtlelab/labctl/teach/lesson/lessons</targetPath>
+        <targetPath>turtlelab/classroom/store/lessons</targetPath>
       </resource>
       <resource>
         <directory>../incidents</directory>
-        <targetPath>turtlelab/labctl/teach/lesson/incidents</targetPath>
+        <targetPath>turtlelab/classroom/store/incidents</targetPath>
       </resource>
     </resources>
     <plugins>

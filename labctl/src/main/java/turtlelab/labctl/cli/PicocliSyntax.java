@@ -6,9 +6,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
-import turtlelab.labctl.teach.command.CommandSyntaxException;
-import turtlelab.labctl.teach.command.LabctlSyntax;
-import turtlelab.labctl.teach.command.ParsedCommand;
+import turtlelab.classroom.command.CommandSyntaxException;
+import turtlelab.classroom.command.LabctlSyntax;
+import turtlelab.classroom.command.ParsedCommand;
 
 /** The syntax of labctl's commands, as picocli reads it. */
 public final class PicocliSyntax implements LabctlSyntax {
@@ -19,7 +19,7 @@ public final class PicocliSyntax implements LabctlSyntax {
         try {
             return toCommand(line.parseArgs(Labctl.normalize(line, words)));
         } catch (CommandLine.ParameterException e) {
-            throw new CommandSyntaxException(e);
+            throw new CommandSyntaxException(new UsageErrorHandler(e).describe());
         }
     }
 
@@ -45,7 +45,7 @@ public final class PicocliSyntax implements LabctlSyntax {
     }
 
     /** Flags before a subcommand count too. */
-    private static ParsedCommand toCommand(CommandLine.ParseResult root) {
+    static ParsedCommand toCommand(CommandLine.ParseResult root) {
         var flags = new TreeMap<String, List<String>>();
         var operands = new ArrayList<String>();
         var name = "";

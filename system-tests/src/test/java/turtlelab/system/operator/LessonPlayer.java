@@ -5,16 +5,19 @@ import static turtlelab.common.fixture.Eventually.eventually;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.random.RandomGenerator;
+import turtlelab.classroom.slowmotion.TimeController;
 import turtlelab.common.base.Json;
 import turtlelab.common.labclock.RaftStatusReport;
 import turtlelab.labctl.cli.Labctl;
 import turtlelab.labctl.fault.relay.MessageEvent;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.provider.LabFinder;
-import turtlelab.labctl.slowmotion.TimeController;
 
 /** A participant in a paused lesson. Once the step is done, each further move does nothing. */
 final class LessonPlayer {
@@ -51,6 +54,17 @@ final class LessonPlayer {
         return time.nodes();
     }
 
+    /** The entries of each running node, without those that a new cluster writes in no fixed order. */
+    Map<String, List<RaftStatusReport.LogLine>> describeLogs() {
+        var logs = new TreeMap<String, List<RaftStatusReport.LogLine>>();
+        for (var node : nodes().entrySet()) {
+            var entries = new ArrayList<>(node.getValue().log().entries());
+            entries.removeIf(it -> it.kind().matches("name|version"));
+            logs.put(node.getKey(), entries);
+        }
+        return logs;
+    }
+
     boolean leads(String node) {
         return nodes().get(node).standing().office() == RaftStatusReport.RaftRole.LEADER;
     }
@@ -61,8 +75,22 @@ final class LessonPlayer {
 
     /** Runs a command, which must succeed, also in a step that is done. */
     void run(String line) {
+        var before = nodes();
         assertThat(terminal.labctl(line).exitCode()).as(line).isZero();
+        if (line.startsWith("time deliver")) {
+            nodes().forEach((name, now) -> assertNoChangeIsCalledIgnored(before.getOrDefault(name, now), now));
+        }
         check();
+    }
+
+    /** Only if a node has received a single message is it known which one has changed it. */
+    private static void assertNoChangeIsCalledIgnored(RaftStatusReport before, RaftStatusReport after) {
+        if (after.arrivals() == before.arrivals() + 1 && !after.standing().equals(before.standing())) {
+            assertThat(after.rejections())
+                    .filteredOn(it -> !before.rejections().contains(it))
+                    .as("the message that led from %s to %s", before.standing(), after.standing())
+                    .noneMatch(it -> it.reason().startsWith("ignores"));
+        }
     }
 
     void move(String line) {
@@ -73,15 +101,27 @@ final class LessonPlayer {
 
     /** Sends a request, and returns when the node has received it. The response may need further moves. */
     void send(String node, String request) {
-        if (isDone()) {
-            return;
+        if (!isDone()) {
+            send(node, request, "", RaftStatusReport::calls);
         }
-        var before = nodes().get(node).calls();
+    }
+
+    /**
+     * Sends a write that may read this input, also in a step that is done. It returns when the leader has appended the
+     * entry, or has begun the ReadIndex round that comes before the change of a password.
+     */
+    void propose(String leader, String request, String input) {
+        send(leader, request, input, it -> List.of(it.log().last(), it.confirmingRead()));
+    }
+
+    /** The client runs in the background. It has reached the node when this part of the node's report changes. */
+    private void send(String node, String request, String input, Function<RaftStatusReport, ?> sign) {
+        var before = sign.apply(nodes().get(node));
         var line = "ctl --endpoints=%s %s".formatted(lab.endpoint(lab.spec().node(node)), request);
-        var client = Thread.ofPlatform().daemon().start(() -> terminal.labctl(line));
+        var client = Thread.ofPlatform().daemon().start(() -> terminal.labctl(line, input));
         eventually(
                 node + " receives " + request,
-                () -> !client.isAlive() || !nodes().get(node).calls().equals(before));
+                () -> !client.isAlive() || !sign.apply(nodes().get(node)).equals(before));
         check();
     }
 
