@@ -1,6 +1,7 @@
 package turtlelab.node.listener;
 
 import java.io.IOException;
+import java.net.SocketOption;
 import java.net.StandardSocketOptions;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
@@ -10,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import jdk.net.ExtendedSocketOptions;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import turtlelab.node.base.TimeSource;
@@ -23,6 +25,12 @@ final class SocketAcceptor {
     private static final Logger LOG = LoggerFactory.getLogger(SocketAcceptor.class);
     private static final Duration BACKOFF = Duration.ofMillis(500);
     private static final int MAX_BATCH = 64;
+
+    /** etcd's TCP keepalive, which keeps NATs from forgetting a quiet watch, and finds a vanished client in 165 s. */
+    private static final int KEEPALIVE_IDLE_SECONDS = 30;
+
+    private static final int KEEPALIVE_INTERVAL_SECONDS = 15;
+    private static final int KEEPALIVE_PROBES = 9;
 
     private final TimeSource time;
     private final List<SelectionKey> keys = new ArrayList<>();
@@ -59,13 +67,22 @@ final class SocketAcceptor {
     private static SocketChannel prepared(SocketChannel channel) throws IOException {
         try {
             channel.configureBlocking(false);
-            if (channel.supportedOptions().contains(StandardSocketOptions.TCP_NODELAY)) {
-                channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
-            }
+            setIfSupported(channel, StandardSocketOptions.TCP_NODELAY, true);
+            setIfSupported(channel, StandardSocketOptions.SO_KEEPALIVE, true);
+            setIfSupported(channel, ExtendedSocketOptions.TCP_KEEPIDLE, KEEPALIVE_IDLE_SECONDS);
+            setIfSupported(channel, ExtendedSocketOptions.TCP_KEEPINTERVAL, KEEPALIVE_INTERVAL_SECONDS);
+            setIfSupported(channel, ExtendedSocketOptions.TCP_KEEPCOUNT, KEEPALIVE_PROBES);
             return channel;
         } catch (IOException e) {
             channel.close();
             throw e;
+        }
+    }
+
+    /** A Unix socket has none of TCP's options. */
+    private static <T> void setIfSupported(SocketChannel channel, SocketOption<T> option, T value) throws IOException {
+        if (channel.supportedOptions().contains(option)) {
+            channel.setOption(option, value);
         }
     }
 
