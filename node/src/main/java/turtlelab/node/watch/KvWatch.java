@@ -51,8 +51,12 @@ final class KvWatch {
         return FIXED_BYTES + range.key().length() + range.end().length();
     }
 
-    void send(EventBatch batch) {
-        idle = false;
-        stream.respond(new WatchStreamResponse.Events(id, batch, options.fragment()));
+    /** Returns false if its stream has no room for the batch. */
+    boolean trySend(EventBatch batch) {
+        boolean isAccepted = stream.tryRespond(new WatchStreamResponse.Events(id, batch, options.fragment()));
+        if (isAccepted) {
+            idle = false;
+        }
+        return isAccepted;
     }
 }

@@ -110,9 +110,7 @@ final class UnsyncedWatchers {
         watches.forEach(index::add);
         var full = new HashSet<KvWatch>();
         var reached = matcher.deliver(watches.getFirst().next, syncedTo, index, (watch, batch) -> {
-            if (watch.stream.hasCapacityFor(batch)) {
-                watch.send(batch);
-            } else {
+            if (!watch.trySend(batch)) {
                 full.add(watch);
             }
         });

@@ -258,9 +258,7 @@ final class WatchDispatcher implements UnsyncedWatchers.Listener {
     }
 
     private void send(KvWatch watch, EventBatch batch) {
-        if (watch.stream.hasCapacityFor(batch)) {
-            watch.send(batch);
-        } else {
+        if (!watch.trySend(batch)) {
             index.remove(watch);
             watch.next = PackedRevision.mainOf(batch.span().first());
             unsynced.add(watch);

@@ -143,9 +143,16 @@ public final class WatchStream {
         return request;
     }
 
-    /** Whether a batch can be sent or queued; if not, its watch must lag. */
-    boolean hasCapacityFor(EventBatch batch) {
-        return isWritable() || canQueue(batch.estimatedSize());
+    /** Sends or queues events. Returns false if there is no room for them; their watch must lag then. */
+    boolean tryRespond(WatchStreamResponse.Events response) {
+        if (isWritable()) {
+            send(response);
+        } else if (canQueue(response.estimatedSize())) {
+            enqueue(response);
+        } else {
+            return false;
+        }
+        return true;
     }
 
     private boolean canQueue(long bytes) {
@@ -174,9 +181,13 @@ public final class WatchStream {
         if (isWritable()) {
             send(response);
         } else {
-            waiting.add(response);
-            countWaiting(response, 1);
+            enqueue(response);
         }
+    }
+
+    private void enqueue(WatchStreamResponse response) {
+        waiting.add(response);
+        countWaiting(response, 1);
     }
 
     /**
