@@ -24,6 +24,7 @@ import turtlelab.node.discovery.DataDir;
 import turtlelab.node.discovery.DataDirValidator;
 import turtlelab.node.discovery.NodeIdentity;
 import turtlelab.node.grpc.RequestLimits;
+import turtlelab.node.grpc.ResponseMemoryPool;
 import turtlelab.node.http.ClientPort;
 import turtlelab.node.http.ClientServices;
 import turtlelab.node.http.RouteModule;
@@ -60,7 +61,8 @@ record NodeFactory(
         TimeSource time,
         ShutdownCause shutdown,
         PrometheusRegistry registry,
-        SecurityConfig.Loaded security) {
+        SecurityConfig.Loaded security,
+        ResponseMemoryPool responses) {
     private static final Logger LOG = LoggerFactory.getLogger(NodeFactory.class);
     private static final int TICKS_PER_HEARTBEAT = 10;
 
@@ -73,7 +75,8 @@ record NodeFactory(
     static NodeFactory of(NodeConfig config, TimeSource time, ShutdownCause shutdown) throws IOException {
         var security = config.security()
                 .open(config.urls().listenClient(), config.urls().listenPeer(), time);
-        return new NodeFactory(config, time, shutdown, new PrometheusRegistry(), security);
+        var responses = new ResponseMemoryPool(requestLimits(config));
+        return new NodeFactory(config, time, shutdown, new PrometheusRegistry(), security, responses);
     }
 
     DataDirValidator validator(NodeIdentity identity, DataDir data) {
@@ -111,7 +114,7 @@ record NodeFactory(
                 identity.cluster(),
                 config.behaviour().timing().election(),
                 config.behaviour().maintenance().quotaBytes(),
-                requestLimits().maxRequestBytes(),
+                requestLimits(config).maxRequestBytes(),
                 config.behaviour().timing().slowApply(),
                 time,
                 shutdown);
@@ -222,7 +225,7 @@ record NodeFactory(
 
     V2Api v2(LocalReplica replica, MemberService members, AppendTraffic traffic) {
         var passwordHasher = security.authenticator().passwordHasher();
-        var v2 = new V2Api(replica, members, new V2Api.Dependencies(time, passwordHasher, traffic));
+        var v2 = new V2Api(replica, members, new V2Api.Dependencies(time, passwordHasher, traffic, responses));
         replica.onRoleChange(v2::roleChanged);
         v2.registerMetrics(registry);
         return v2;
@@ -241,7 +244,7 @@ record NodeFactory(
 
     ClientPort clientPort(LocalReplica replica, MemberService members, Lessor lessor, WatchHub watchHub, V2Api v2)
             throws Exception {
-        var limits = requestLimits();
+        var limits = requestLimits(config);
         var wanted = config.behaviour().limits().maxRequestBytes();
         if (wanted > limits.maxRequestBytes()) {
             LOG.warn(
@@ -270,12 +273,13 @@ record NodeFactory(
                 nodeMetrics,
                 registry,
                 config.behaviour().info(),
+                responses,
                 shutdown);
         return ClientPort.open(settings, clientServices, config.behaviour().enableV2() ? v2 : RouteModule.NONE, time);
     }
 
     /** Caps the size of one request at the memory budget for all requests together. */
-    private RequestLimits requestLimits() {
+    private static RequestLimits requestLimits(NodeConfig config) {
         var limits = config.behaviour().limits();
         int max = ReplicaSettings.commandBytesCeiling();
         return new RequestLimits(limits.maxTxnOps(), Math.min(limits.maxRequestBytes(), max))

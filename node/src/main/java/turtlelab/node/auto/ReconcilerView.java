@@ -39,7 +39,7 @@ record ReconcilerView(StateView state, RaftStatus status) {
         return switch (state.kv().range(new Operation.Range(range, RangeOptions.ALL))) {
             case KvResponse.Success(KvResult.Ranged(var found, var _, var _, var _)) ->
                 found.stream().map(ReconcilerView::stored).toList();
-            case KvResponse.Success _, KvResponse.Refused _ -> List.of();
+            case KvResponse.Success _, KvResponse.Deferred _, KvResponse.Refused _ -> List.of();
         };
     }
 

@@ -60,6 +60,7 @@ public final class HeapShares {
     /** Long keys, stored off-heap. */
     public static final long OFF_HEAP_KEYS = part(24);
 
+    /** The responses of unary v3 calls, and the responses and events of v2, while they are sent. */
     public static final long RESPONSES = part(5);
 
     /** The largest single response; its text form takes more. */
@@ -93,9 +94,6 @@ public final class HeapShares {
 
     /** Each has a connection of its own. */
     public static final long V2_WATCHES = part(8);
-
-    /** Large v2 responses and events that wait for their clients. */
-    public static final long V2_RESPONSES = part(8);
 
     /** The state file's page cache, in megabytes. */
     public static final int PAGES_MB = Math.toIntExact(Math.clamp(part(2) >> 20, 1, 16));

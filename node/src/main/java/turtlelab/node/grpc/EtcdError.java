@@ -40,10 +40,7 @@ public enum EtcdError {
 
     NO_SPACE(RESOURCE_EXHAUSTED, "mvcc: database space exceeded"),
     TOO_MANY_REQUESTS(RESOURCE_EXHAUSTED, "too many requests"),
-    ANSWER_TOO_LARGE(
-            RESOURCE_EXHAUSTED, "response too large; request less, or raise the heap (any writes were applied)"),
-    ANSWERS_CROWDED(RESOURCE_EXHAUSTED, "too many large responses in flight; retry later (writes were applied)"),
-    READS_CROWDED(RESOURCE_EXHAUSTED, "too many large responses in flight; retry later"),
+    ANSWER_TOO_LARGE(RESOURCE_EXHAUSTED, "response too large; request less, or raise the heap (TURTLED_HEAP)"),
     TOO_MANY_ELEMENTS(RESOURCE_EXHAUSTED, "request has too many elements; split it, or raise the heap (TURTLED_HEAP)"),
     V2_FULL(RESOURCE_EXHAUSTED, "no memory for more v2 keys; delete some, or raise the heap (TURTLED_HEAP)"),
     ACCOUNTS_FULL(
@@ -53,6 +50,10 @@ public enum EtcdError {
             RESOURCE_EXHAUSTED,
             "too many requests: too many open streams; close some, or raise the heap (TURTLED_HEAP)"),
     TOO_MANY_ALARMS(RESOURCE_EXHAUSTED, "too many alarms; disarm some"),
+
+    /** These two have the code Unknown, since clients take ResourceExhausted to mean that nothing was done. */
+    APPLIED_BUT_TOO_LARGE(UNKNOWN, "the write was applied, but has a response too large for the heap (TURTLED_HEAP)"),
+    APPLIED_BUT_COMPACTED(UNKNOWN, "the write was applied, but a compaction has removed the values of its response"),
 
     MEMBER_EXISTS(FAILED_PRECONDITION, "member ID already exist"),
     PEER_URL_EXISTS(FAILED_PRECONDITION, "Peer URLs already exists"),
@@ -155,7 +156,6 @@ public enum EtcdError {
             case LEASE_TTL_TOO_LARGE -> LEASE_TTL_TOO_LARGE;
             case REQUEST_TOO_LARGE -> REQUEST_TOO_LARGE;
             case ANSWER_TOO_LARGE -> ANSWER_TOO_LARGE;
-            case ANSWERS_CROWDED -> ANSWERS_CROWDED;
             case NO_SPACE -> NO_SPACE;
             case V2_FULL -> V2_FULL;
             case ACCOUNTS_FULL -> ACCOUNTS_FULL;

@@ -1,5 +1,6 @@
 package turtlelab.node.grpc;
 
+import com.google.protobuf.Message;
 import com.google.protobuf.MessageLite;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -25,8 +26,10 @@ import turtlelab.node.replica.Outcome;
 import turtlelab.node.replica.Replica;
 import turtlelab.node.state.ApplyResult;
 import turtlelab.node.state.Command;
+import turtlelab.node.state.Rejection;
 import turtlelab.node.state.auth.AuthInfo;
 import turtlelab.node.state.auth.RequiredPermission;
+import turtlelab.node.state.mvcc.AppliedWrite;
 import turtlelab.node.state.mvcc.KvResponse;
 import turtlelab.node.state.mvcc.KvResult;
 import turtlelab.node.state.mvcc.Operation;
@@ -47,69 +50,73 @@ final class KvCalls {
     private final ResponseHeaders headers;
     private final RequestLimits limits;
     private final Executor readers;
-    private final ResponseMemoryPool responseBudget;
+    private final ResponseBuilder responses;
 
-    KvCalls(AuthGuard guard, RequestLimits limits, Executor readers, ResponseMemoryPool responseBudget) {
+    KvCalls(AuthGuard guard, RequestLimits limits, Executor readers) {
         this.guard = guard;
         this.replica = guard.replica();
         this.headers = new ResponseHeaders(replica);
         this.limits = limits;
         this.readers = readers;
-        this.responseBudget = responseBudget;
+        this.responses = new ResponseBuilder(readers);
     }
 
-    CompletableFuture<RpcResult<PutResponse>> put(PutRequest request, AuthInfo auth) {
+    CompletableFuture<RpcResult<PutResponse>> put(PutRequest request, AuthInfo auth, MemoryReservation memory) {
         return write(
                 request,
                 auth,
+                memory,
                 RequestMapper.put(request),
                 (at, result) -> ResponseMapper.put(at, (KvResult.Put) result));
     }
 
-    CompletableFuture<RpcResult<DeleteRangeResponse>> deleteRange(DeleteRangeRequest request, AuthInfo auth) {
+    CompletableFuture<RpcResult<DeleteRangeResponse>> deleteRange(
+            DeleteRangeRequest request, AuthInfo auth, MemoryReservation memory) {
         return write(
                 request,
                 auth,
+                memory,
                 RequestMapper.delete(request),
                 (at, result) -> ResponseMapper.deleted(at, (KvResult.Deleted) result));
     }
 
-    CompletableFuture<RpcResult<RangeResponse>> range(RangeRequest request, AuthInfo auth) {
+    CompletableFuture<RpcResult<RangeResponse>> range(RangeRequest request, AuthInfo auth, MemoryReservation memory) {
         var range = RequestMapper.range(request);
         var refusal = refusal(range);
         if (refusal.isPresent()) {
             return completed(RpcResult.failed(refusal.get()));
         }
-        return read(request.getSerializable(), auth, range, share -> readRange(range, share));
+        return read(request.getSerializable(), auth, memory, range, () -> readRange(range, memory));
     }
 
     /** Reads a range whole, or opens it for sending in parts once it turns out to be large. */
-    private RpcResult<RangeResponse> readRange(Operation.Range range, ResponseMemoryPool.Share share) {
+    private RpcResult<RangeResponse> readRange(Operation.Range range, MemoryReservation memory) {
         var kv = replica.state().kv();
-        var left = new AtomicLong(range.range().isSingle() ? Long.MAX_VALUE : RangeParts.MAX_WHOLE_BYTES);
+        var left = new AtomicLong(
+                range.range().isSingle() ? Long.MAX_VALUE : RangeParts.MAX_WHOLE_BYTES / memory.copies());
         var whole = kv.range(range, bytes -> {
             long heapBytes = Math.max(bytes, RangeParts.MIN_KEY_BYTES);
-            return share.tryReserve(heapBytes) && left.addAndGet(-heapBytes) >= 0;
+            return memory.tryReserve(heapBytes) && left.addAndGet(-heapBytes) >= 0;
         });
         if (left.get() >= 0) {
             return reply(whole, result -> ranged((KvResult.Ranged) result));
         }
-        return switch (kv.scan(range, share)) {
+        return switch (kv.scan(range, memory.forScan())) {
             case RangeScan.Refused(var rejection) -> RpcResult.refused(rejection);
             case RangeScan.Open scan -> {
-                share.attach(new RangeParts(scan));
+                memory.attach(new RangeParts(scan));
                 yield RpcResult.ok(ranged(scan.summary()));
             }
         };
     }
 
-    CompletableFuture<RpcResult<TxnResponse>> txn(TxnRequest request, AuthInfo auth) {
+    CompletableFuture<RpcResult<TxnResponse>> txn(TxnRequest request, AuthInfo auth, MemoryReservation memory) {
         if (!TxnRequestChecks.hasKnownCompares(request)) {
             return completed(RpcResult.failed(EtcdError.INVALID_COMPARE));
         }
         var txn = RequestMapper.txn(request, replica.state().kv().compactedRevision());
         if (!OperationCost.isReadOnly(txn)) {
-            return write(request, auth, txn, (at, result) -> ResponseMapper.txn(at, (KvResult.TxnDone) result));
+            return write(request, auth, memory, txn, (at, result) -> ResponseMapper.txn(at, (KvResult.TxnDone) result));
         }
         var refusal = refusal(txn);
         if (refusal.isPresent()) {
@@ -118,9 +125,9 @@ final class KvCalls {
         return read(
                 TxnRequestChecks.isSerializable(request),
                 auth,
+                memory,
                 txn,
-                budget -> reply(
-                        replica.state().kv().readOnlyTxn(txn, budget), result -> done((KvResult.TxnDone) result)));
+                () -> reply(replica.state().kv().readOnlyTxn(txn, memory), result -> done((KvResult.TxnDone) result)));
     }
 
     CompletableFuture<RpcResult<CompactionResponse>> compact(CompactionRequest request, AuthInfo auth) {
@@ -147,16 +154,44 @@ final class KvCalls {
         return ResponseMapper.txn(headers.at(txn.revision()), txn);
     }
 
-    private <A> CompletableFuture<RpcResult<A>> write(
-            MessageLite request, AuthInfo auth, Operation operation, BiFunction<ResponseHeader, KvResult, A> message) {
+    private <A extends Message> CompletableFuture<RpcResult<A>> write(
+            MessageLite request,
+            AuthInfo auth,
+            MemoryReservation memory,
+            Operation operation,
+            BiFunction<ResponseHeader, KvResult, A> message) {
         var refusal = refusal(operation).or(() -> tooLarge(request));
         if (refusal.isPresent()) {
             return completed(RpcResult.failed(refusal.get()));
         }
-        return withBudget(share -> on(
-                OperationCost.isLight(operation),
-                replica.execute(Command.sentBy(auth, new Command.Write(operation)), share),
-                outcome -> RpcResult.of(outcome, applied -> written(applied, message))));
+        if (OperationCost.returnsData(operation) && !memory.mayWait()) { // It cannot be refused once it is applied.
+            return completed(RpcResult.failed(EtcdError.TOO_MANY_STREAMS));
+        }
+        var applied = replica.execute(Command.sentBy(auth, new Command.Write(operation)), memory);
+        return OperationCost.isLight(operation)
+                ? applied.thenCompose(outcome -> respond(outcome, memory, message))
+                : applied.thenComposeAsync(outcome -> respond(outcome, memory, message), responses::execute);
+    }
+
+    private <A extends Message> CompletableFuture<RpcResult<A>> respond(
+            Outcome outcome, MemoryReservation memory, BiFunction<ResponseHeader, KvResult, A> message) {
+        if (outcome instanceof Outcome.Applied(ApplyResult.KvDeferred(var write, var revision), var _, var term)) {
+            Function<KvResult, A> withHeader = result -> message.apply(headers.at(revision, term), result);
+            return responses.finishWrite(
+                    memory,
+                    RpcResult.failed(EtcdError.ANSWER_TOO_LARGE),
+                    () -> completed(readFromHistory(write, memory, withHeader)));
+        }
+        var result = RpcResult.of(outcome, applied -> written(applied, message));
+        return responses.finishWrite(memory, result, () -> completed(result));
+    }
+
+    private <A> RpcResult<A> readFromHistory(
+            AppliedWrite write, MemoryReservation memory, Function<KvResult, A> message) {
+        var response = replica.state().kv().responseTo(write, memory);
+        return response instanceof KvResponse.Refused(var rejection) && rejection == Rejection.COMPACTED
+                ? RpcResult.failed(EtcdError.APPLIED_BUT_COMPACTED)
+                : reply(response, message);
     }
 
     private <A> A written(Outcome.Applied applied, BiFunction<ResponseHeader, KvResult, A> message) {
@@ -166,20 +201,20 @@ final class KvCalls {
         throw new IllegalStateException("unexpected result of a write: " + applied.result());
     }
 
-    private <A> CompletableFuture<RpcResult<A>> read(
+    private <A extends Message> CompletableFuture<RpcResult<A>> read(
             boolean serializable,
             AuthInfo auth,
+            MemoryReservation memory,
             Operation operation,
-            Function<ResponseMemoryPool.Share, RpcResult<A>> unguarded) {
+            Supplier<RpcResult<A>> unguarded) {
         var required = new RequiredPermission.Keys(operation);
-        Function<ResponseMemoryPool.Share, RpcResult<A>> read =
-                budget -> guard.authorizedRead(auth, required, () -> unguarded.apply(budget));
+        Supplier<RpcResult<A>> read = () -> guard.authorizedRead(auth, required, unguarded);
         var stopTimer = replica.startReadTimer(operation);
         var readIndex = serializable ? CompletableFuture.completedFuture(LOCAL_READ) : replica.readIndex();
-        return withBudget(share -> readIndex
-                .thenCompose(at -> readAt(at, operation, () -> read.apply(share)))
-                .thenCompose(rpcResult -> retryWithBudget(share, rpcResult, read))
-                .whenComplete((_, _) -> stopTimer.run()));
+        return readIndex
+                .thenCompose(at -> readAt(at, operation, read))
+                .thenCompose(first -> responses.finishRead(memory, first, () -> completed(read.get())))
+                .whenComplete((_, _) -> stopTimer.run());
     }
 
     private <A> CompletableFuture<RpcResult<A>> readAt(
@@ -192,45 +227,10 @@ final class KvCalls {
                 : CompletableFuture.supplyAsync(read, readers);
     }
 
-    /** Retries a read each time more response memory is granted. */
-    private <A> CompletableFuture<RpcResult<A>> retryWithBudget(
-            ResponseMemoryPool.Share share,
-            RpcResult<A> rpcResult,
-            Function<ResponseMemoryPool.Share, RpcResult<A>> read) {
-        if (!(rpcResult instanceof RpcResult.Failed<A>(var error)) || error != EtcdError.ANSWERS_CROWDED) {
-            return completed(rpcResult);
-        }
-        return share.awaitMore()
-                .thenComposeAsync(
-                        granted -> granted
-                                ? retryWithBudget(share, read.apply(share), read)
-                                : completed(RpcResult.<A>failed(EtcdError.READS_CROWDED)),
-                        readers);
-    }
-
-    /** Runs a call with a share of the response budget, which is released if the call fails. */
-    private <A> CompletableFuture<RpcResult<A>> withBudget(
-            Function<ResponseMemoryPool.Share, CompletableFuture<RpcResult<A>>> call) {
-        var share = responseBudget.share();
-        return call.apply(share)
-                .whenComplete((rpcResult, _) -> {
-                    if (!(rpcResult instanceof RpcResult.Ok<A>)) {
-                        share.close();
-                    }
-                })
-                .thenApply(rpcResult -> rpcResult instanceof RpcResult.Ok<A>(var message, var _)
-                        ? new RpcResult.Ok<>(message, share)
-                        : rpcResult);
-    }
-
-    private <T, A> CompletableFuture<RpcResult<A>> on(
-            boolean light, CompletableFuture<T> future, Function<T, RpcResult<A>> then) {
-        return light ? future.thenApply(then) : future.thenApplyAsync(then, readers);
-    }
-
     private static <A> RpcResult<A> reply(KvResponse answer, Function<KvResult, A> message) {
         return switch (answer) {
             case KvResponse.Success(var result) -> RpcResult.ok(message.apply(result));
+            case KvResponse.Deferred _ -> throw new IllegalStateException("only the apply thread defers a response");
             case KvResponse.Refused(var rejection) -> RpcResult.refused(rejection);
         };
     }

@@ -28,6 +28,18 @@ final class OperationCost {
         };
     }
 
+    /** Whether the response may hold keys and values. */
+    static boolean returnsData(Operation operation) {
+        return switch (operation) {
+            case Operation.Put put -> put.prevKv();
+            case Operation.Delete delete -> delete.prevKv();
+            case Operation.Range _ -> true;
+            case Operation.Txn txn ->
+                txn.success().stream().anyMatch(OperationCost::returnsData)
+                        || txn.failure().stream().anyMatch(OperationCost::returnsData);
+        };
+    }
+
     private static boolean allLight(List<Operation> operations) {
         return operations.stream().allMatch(OperationCost::isLight);
     }

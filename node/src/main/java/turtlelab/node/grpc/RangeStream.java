@@ -21,23 +21,27 @@ final class RangeStream extends PacedStream<RangeRequest, RangeStreamResponse> {
 
     private final Rpc<RangeRequest, RangeResponse> range;
     private final Metadata headers;
-    private long reservedForCopies;
+    private final MemoryReservation memory;
 
     private RangeStream(
-            Rpc<RangeRequest, RangeResponse> range, ResponseSink<RangeStreamResponse> sink, Metadata headers) {
+            Rpc<RangeRequest, RangeResponse> range,
+            ResponseSink<RangeStreamResponse> sink,
+            Metadata headers,
+            ResponseMemoryPool responses) {
         super(sink, "range-stream", RangeRequest.getDefaultInstance());
         this.range = range;
         this.headers = headers;
+        this.memory = responses.open(sink.buffer().format().copies(), 0);
     }
 
     /** Serves through the Range among these calls, and so has the same checks. */
     @SuppressWarnings("unchecked") // The method determines the types.
-    static StreamServer<RangeRequest, RangeStreamResponse> server(List<Rpc<?, ?>> calls) {
+    static StreamServer<RangeRequest, RangeStreamResponse> server(List<Rpc<?, ?>> calls, ResponseMemoryPool responses) {
         var range = (Rpc<RangeRequest, RangeResponse>) calls.stream()
                 .filter(it -> it.method().equals(KVGrpc.getRangeMethod()))
                 .findFirst()
                 .orElseThrow();
-        return (sink, headers) -> new RangeStream(range, sink, headers);
+        return (sink, headers) -> new RangeStream(range, sink, headers, responses);
     }
 
     @Override
@@ -46,11 +50,11 @@ final class RangeStream extends PacedStream<RangeRequest, RangeStreamResponse> {
             sink.fail(EtcdError.UNSUPPORTED_RANGE_STREAM);
             return;
         }
-        try {
-            switch (range.call().apply(request, headers).join()) {
+        try (memory) {
+            switch (range.call().handle(request, headers, memory).join()) {
                 case RpcResult.Failed<RangeResponse>(var error) ->
                     sink.fail(ResponseLimitLog.note("RangeStream", error));
-                case RpcResult.Ok<RangeResponse>(var last, var reservation) -> sendAll(last, reservation);
+                case RpcResult.Ok<RangeResponse>(var last) -> sendAll(last);
             }
         } catch (ClosedChannelException _) {
             LOG.debug("a range stream was closed before it was complete");
@@ -59,35 +63,25 @@ final class RangeStream extends PacedStream<RangeRequest, RangeStreamResponse> {
         }
     }
 
-    private void sendAll(RangeResponse response, MemoryReservation reservation) throws ClosedChannelException {
-        try (reservation) {
-            var parts = reservation
-                    .parts()
-                    .map(RangeParts::iterator)
-                    .orElseGet(() -> RangeParts.split(response.getKvsList().iterator()));
-            do {
-                // A part is read only when it can be sent, so a stalled client holds one.
-                awaitReady();
-                var part = parts.hasNext() ? parts.next() : RangeResponse.getDefaultInstance();
-                if (!parts.hasNext()) {
-                    part = response.toBuilder().clearKvs().mergeFrom(part).build();
-                }
-                reserveCopies(part, reservation);
-                sink.send(
-                        RangeStreamResponse.newBuilder().setRangeResponse(part).build());
-            } while (parts.hasNext());
-            awaitReady(); // the reservation covers the send buffer
-            sink.end();
-        }
+    @Override
+    protected void cancel() {
+        memory.abandon();
     }
 
-    /** The range's reservation covers a part itself, but not its JSON text. */
-    private void reserveCopies(RangeResponse part, MemoryReservation reservation) throws ClosedChannelException {
-        long needed = (sink.buffer().format().copies() - 1L) * part.getSerializedSize();
-        if (needed > reservedForCopies && !reservation.tryReserve(needed - reservedForCopies)) {
-            sink.fail(ResponseLimitLog.note("RangeStream", EtcdError.READS_CROWDED));
-            throw new ClosedChannelException();
-        }
-        reservedForCopies = Math.max(reservedForCopies, needed);
+    private void sendAll(RangeResponse response) throws ClosedChannelException {
+        var parts = memory.parts()
+                .map(RangeParts::iterator)
+                .orElseGet(() -> RangeParts.split(response.getKvsList().iterator()));
+        do {
+            // A part is read only when it can be sent, so a stalled client holds one.
+            awaitReady();
+            var part = parts.hasNext() ? parts.next() : RangeResponse.getDefaultInstance();
+            if (!parts.hasNext()) {
+                part = response.toBuilder().clearKvs().mergeFrom(part).build();
+            }
+            sink.send(RangeStreamResponse.newBuilder().setRangeResponse(part).build());
+        } while (parts.hasNext());
+        awaitReady(); // the reservation covers the send buffer
+        sink.end();
     }
 }

@@ -2,6 +2,7 @@ package turtlelab.node.grpc;
 
 import java.time.Duration;
 import turtlelab.node.base.HeapShares;
+import turtlelab.node.listener.admission.MemoryQueue;
 
 /**
  * The limits on single requests and on all requests together.
@@ -11,7 +12,8 @@ import turtlelab.node.base.HeapShares;
  * @param responseBytes the memory budget of all unsent KV responses
  * @param requestBytes the memory budget of all large requests in progress, and separately of all
  *     small ones
- * @param waitTimeout how long large requests and responses wait for memory
+ * @param waitTimeout how long large requests wait for memory
+ * @param stallTimeout how long a client may read nothing while other responses wait for its memory
  * @param maxStreams gRPC calls open on one connection, 0 for no limit ({@code
  *     --max-concurrent-streams})
  */
@@ -21,6 +23,7 @@ public record RequestLimits(
         long responseBytes,
         long requestBytes,
         Duration waitTimeout,
+        Duration stallTimeout,
         int maxStreams) {
     private static final Duration WAIT_TIMEOUT = Duration.ofSeconds(5);
 
@@ -37,11 +40,12 @@ public record RequestLimits(
     /** Sets no limit on concurrent streams. */
     public RequestLimits(
             int maxTxnOps, int maxRequestBytes, long responseBytes, long requestBytes, Duration waitTimeout) {
-        this(maxTxnOps, maxRequestBytes, responseBytes, requestBytes, waitTimeout, 0);
+        this(maxTxnOps, maxRequestBytes, responseBytes, requestBytes, waitTimeout, MemoryQueue.STALL_TIMEOUT, 0);
     }
 
     public RequestLimits withMaxStreams(int max) {
-        return new RequestLimits(maxTxnOps, maxRequestBytes, responseBytes, requestBytes, waitTimeout, max);
+        return new RequestLimits(
+                maxTxnOps, maxRequestBytes, responseBytes, requestBytes, waitTimeout, stallTimeout, max);
     }
 
     /** The largest message that is read from a connection at all. */

@@ -1,167 +1,76 @@
 package turtlelab.node.grpc;
 
-import com.google.errorprone.annotations.concurrent.GuardedBy;
-import com.google.protobuf.Message;
 import java.time.Duration;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
+import turtlelab.node.base.HeapAccount;
 import turtlelab.node.base.HeapShares;
 import turtlelab.node.base.HeapTotal;
-import turtlelab.node.listener.admission.ByteSemaphore;
+import turtlelab.node.grpc.stream.OpenStreams;
+import turtlelab.node.listener.admission.MemoryQueue;
 
 /**
- * A memory budget for all responses, from reading their data until they are sent, so that many
- * large ones cannot exhaust the heap. Small responses are not counted: the number of requests
- * bounds them. A waiting call holds no memory, so waiters cannot deadlock. Thread-safe and
- * non-blocking.
+ * The memory budget for the responses of unary v3 calls and of v2, from reading their data until they are sent. A
+ * response that does not fit waits for as long as its client does. It holds none of this memory meanwhile, so waiters
+ * cannot deadlock, and it counts as an open stream, which bounds their number. Thread-safe and non-blocking.
  */
 public final class ResponseMemoryPool {
-    /** The response size that needs no reservation. */
-    static final int FREE_BYTES = 16 * 1024;
+    /** The heap of an HTTP/1 request whose response waits: Jetty's objects and the stack of its thread. */
+    public static final int HTTP_CALL_BYTES = 24 * 1024;
 
-    /** Memory is reserved in steps, not for each key. */
-    private static final int STEP_BYTES = 16 * 1024;
+    /** A range that is sent from disk fits into this, so that it is served even if the total is used up. */
+    private static final long MIN_RESERVE = 6 << 20;
 
-    private static final int MAX_WAITING = 1024;
+    private final HeapAccount memory;
+    private final MemoryQueue queue;
+    private final OpenStreams streams;
+    private final Duration stallTimeout;
 
-    private final ByteSemaphore memory;
-    private final long timeoutMillis;
+    public ResponseMemoryPool(RequestLimits limits) {
+        this(limits, new OpenStreams(HeapShares.STREAMS));
+    }
+
+    public ResponseMemoryPool(RequestLimits limits, OpenStreams streams) {
+        this.memory = HeapTotal.OF_PROCESS.openPriorityAccount(
+                limits.responseBytes(), Math.max(HeapShares.MESSAGE_RESERVE, MIN_RESERVE));
+        this.queue = new MemoryQueue(memory);
+        this.streams = streams;
+        this.stallTimeout = limits.stallTimeout();
+    }
 
     /**
-     * @param bytes the budget for all responses
-     * @param timeout the total time that one call may wait for memory
+     * Returns an empty reservation for one call.
+     *
+     * @param copies how many times its size the response takes in the call's transport
+     * @param callBytes the memory of the call itself while it waits, unless that is counted already
      */
-    public ResponseMemoryPool(long bytes, Duration timeout) {
-        this.memory = new ByteSemaphore(
-                HeapTotal.OF_PROCESS.openPriorityAccount(bytes, HeapShares.MESSAGE_RESERVE), MAX_WAITING);
-        this.timeoutMillis = timeout.toMillis();
+    public MemoryReservation open(int copies, int callBytes) {
+        return new MemoryReservation(this, copies, callBytes);
     }
 
-    /** Returns an empty share for one call. */
-    public Share share() {
-        return new Share();
+    /** How long a client may read nothing while other responses wait for its memory. */
+    public Duration stallTimeout() {
+        return stallTimeout;
     }
 
-    /** Counts a large response that has no reservation yet, such as a list of users, or refuses it. */
-    <A extends Message> RpcResult<A> reserveFor(RpcResult<A> result) {
-        if (result instanceof RpcResult.Ok<A>(var message, var held)
-                && held.equals(MemoryReservation.NONE)
-                && message.getSerializedSize() > FREE_BYTES) {
-            var share = share();
-            return share.tryReserve(message.getSerializedSize())
-                    ? new RpcResult.Ok<>(message, share)
-                    : RpcResult.failed(EtcdError.ANSWERS_CROWDED);
-        }
-        return result;
+    /** The number of calls that wait for memory. */
+    public int waiterCount() {
+        return queue.waiterCount();
     }
 
-    /** The bytes currently reserved. */
-    long reserved() {
-        return memory.used();
+    /** Whether a call that takes this much may wait within the limit on open streams. The first waiter always may. */
+    public boolean mayWait(long callBytes) {
+        return streams.hasRoomFor(callBytes) || waiterCount() == 0;
     }
 
-    /** The memory reservation of one call's response. */
-    public final class Share implements MemoryReservation {
-        @GuardedBy("this")
-        private long used;
+    HeapAccount memory() {
+        return memory;
+    }
 
-        @GuardedBy("this")
-        private long counted;
+    public MemoryQueue queue() {
+        return queue;
+    }
 
-        @GuardedBy("this")
-        private boolean closed;
-
-        @GuardedBy("this")
-        private Optional<RangeParts> parts = Optional.empty();
-
-        @GuardedBy("this")
-        private @Nullable CompletableFuture<Boolean> timeout;
-
-        @Override
-        public synchronized boolean tryReserve(long more) {
-            if (closed) {
-                return false;
-            }
-            long want = used + more;
-            if (want > FREE_BYTES && want > counted) {
-                long step = Math.ceilDiv(want - counted, STEP_BYTES) * STEP_BYTES;
-                if (!memory.tryAcquire(step)) {
-                    return false;
-                }
-                counted += step;
-            }
-            used = want;
-            return true;
-        }
-
-        /** Leaves a third of the pool to the responses that need it. */
-        @Override
-        public boolean tryReserveSpare(long more) {
-            return memory.used() + more <= memory.capacity() / 3 * 2 && tryReserve(more);
-        }
-
-        /**
-         * Releases everything and waits for a larger reservation, for a retry; completes with false
-         * if none is granted.
-         */
-        public CompletableFuture<Boolean> awaitMore() {
-            long need;
-            CompletableFuture<Boolean> end;
-            synchronized (this) {
-                need = counted + STEP_BYTES;
-                if (timeout == null) {
-                    timeout = new CompletableFuture<Boolean>()
-                            .completeOnTimeout(false, timeoutMillis, TimeUnit.MILLISECONDS);
-                }
-                end = timeout;
-            }
-            releaseAll();
-            var granted = memory.acquire(need);
-            var _ = end.thenRun(() -> memory.cancel(granted));
-            return granted.thenApply(has -> has && hold(need));
-        }
-
-        /** Takes over an open range. */
-        synchronized void attach(RangeParts open) {
-            parts = Optional.of(open);
-        }
-
-        @Override
-        public synchronized Optional<RangeParts> parts() {
-            return parts;
-        }
-
-        private boolean hold(long reserved) {
-            synchronized (this) {
-                if (!closed) {
-                    counted += reserved;
-                    return true;
-                }
-            }
-            memory.release(reserved);
-            return false;
-        }
-
-        private void releaseAll() {
-            long all;
-            synchronized (this) {
-                all = counted;
-                counted = 0;
-                used = 0;
-            }
-            memory.release(all);
-        }
-
-        @Override
-        public void close() {
-            synchronized (this) {
-                closed = true;
-                parts.ifPresent(it -> it.scan().close());
-                parts = Optional.empty();
-            }
-            releaseAll();
-        }
+    /** The account of open streams, in which waiting calls count. */
+    public OpenStreams streams() {
+        return streams;
     }
 }

@@ -7,7 +7,6 @@ import io.grpc.Status;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -17,14 +16,16 @@ import org.slf4j.LoggerFactory;
  *
  * @param method etcd's own descriptor: names, message types
  * @param path the JSON gateway's path below {@code /v3}, such as {@code /kv/put}
- * @param call never blocks; its future completes within the request deadline
+ * @param call never blocks; its future completes within the request deadline, unless its response waits for memory
  */
 public record Rpc<Q extends Message, A extends Message>(
-        MethodDescriptor<Q, A> method,
-        String path,
-        BiFunction<Q, Metadata, CompletableFuture<RpcResult<A>>> call,
-        CallCounter counter) {
+        MethodDescriptor<Q, A> method, String path, Handler<Q, A> call, CallCounter counter) {
     private static final Logger LOG = LoggerFactory.getLogger(Rpc.class);
+
+    /** The implementation of a call, which builds its response within the reservation. */
+    public interface Handler<Q, A> {
+        CompletableFuture<RpcResult<A>> handle(Q request, Metadata headers, MemoryReservation memory);
+    }
 
     /** The full service name, such as {@code etcdserverpb.KV}. */
     public String service() {
@@ -37,21 +38,22 @@ public record Rpc<Q extends Message, A extends Message>(
     }
 
     /**
-     * Calls and counts. Never throws, and the future never fails: a bug becomes an internal error.
+     * Calls and counts. Never throws, and the future never fails: a bug becomes an internal error. The caller closes
+     * the reservation after the future has completed.
      */
-    public CompletableFuture<RpcResult<A>> invoke(Q request, Metadata headers) {
+    public CompletableFuture<RpcResult<A>> invoke(Q request, Metadata headers, MemoryReservation memory) {
         counter.start();
         counter.receive();
         var timer = counter.startTimer();
-        return begin(request, headers).handle((result, failure) -> {
+        return begin(request, headers, memory).handle((result, failure) -> {
             timer.run();
             return end(result, failure);
         });
     }
 
-    private CompletableFuture<RpcResult<A>> begin(Q request, Metadata headers) {
+    private CompletableFuture<RpcResult<A>> begin(Q request, Metadata headers, MemoryReservation memory) {
         try {
-            return call.apply(request, headers);
+            return call.handle(request, headers, memory);
         } catch (RuntimeException e) {
             return CompletableFuture.failedFuture(e);
         }

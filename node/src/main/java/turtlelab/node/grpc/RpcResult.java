@@ -7,12 +7,8 @@ import turtlelab.node.state.Rejection;
 
 /** The result of a call: a response message or an etcd error. */
 public sealed interface RpcResult<A> {
-    /**
-     * A response.
-     *
-     * @param reservation its memory, reserved until it is sent or discarded
-     */
-    record Ok<A>(A message, MemoryReservation reservation) implements RpcResult<A> {}
+    /** A response. */
+    record Ok<A>(A message) implements RpcResult<A> {}
 
     /** A rejection or an indeterminate outcome, depending on the error. */
     record Failed<A>(EtcdError error) implements RpcResult<A> {}
@@ -28,7 +24,7 @@ public sealed interface RpcResult<A> {
     }
 
     static <A> RpcResult<A> ok(A message) {
-        return new Ok<>(message, MemoryReservation.NONE);
+        return new Ok<>(message);
     }
 
     static <A> RpcResult<A> failed(EtcdError error) {

@@ -1,19 +1,16 @@
 package turtlelab.node.grpc;
 
 import java.util.List;
-import turtlelab.node.base.HeapShares;
 import turtlelab.node.grpc.stream.OpenStreams;
 import turtlelab.node.grpc.stream.SendBudget;
 import turtlelab.node.grpc.stream.StreamingRpc;
 
 /** All calls of the v3 API that this node serves, and the budgets that their transports share. */
 public record V3Api(
-        List<Rpc<?, ?>> unary, List<StreamingRpc<?, ?>> streaming, SendBudget sendBudget, OpenStreams openStreams) {
-    /** Uses the budgets that follow from the heap. */
-    public V3Api(List<Rpc<?, ?>> unary, List<StreamingRpc<?, ?>> streaming) {
-        this(unary, streaming, new SendBudget(HeapShares.SEND_BUFFERS), new OpenStreams(HeapShares.STREAMS));
-    }
-
+        List<Rpc<?, ?>> unary,
+        List<StreamingRpc<?, ?>> streaming,
+        SendBudget sendBudget,
+        ResponseMemoryPool responses) {
     public V3Api {
         unary = List.copyOf(unary);
         streaming = List.copyOf(streaming);
@@ -22,5 +19,9 @@ public record V3Api(
     /** How many unary calls have ended with an error. */
     public long failures() {
         return unary.stream().mapToLong(it -> it.counter().failed()).sum();
+    }
+
+    public OpenStreams openStreams() {
+        return responses.streams();
     }
 }

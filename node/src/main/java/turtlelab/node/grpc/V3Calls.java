@@ -36,6 +36,7 @@ import turtlelab.node.lease.Lessor;
 import turtlelab.node.lease.concurrency.LockQueues;
 import turtlelab.node.member.MemberService;
 import turtlelab.node.replica.Replica;
+import turtlelab.node.state.auth.AuthInfo;
 import turtlelab.node.state.auth.RequiredPermission;
 
 /** A table of the v3 API's unary calls, with their gateway paths and handlers. */
@@ -43,31 +44,38 @@ public final class V3Calls {
     private final AuthGuard guard;
     private final Replica replica;
     private final RequestLimits limits;
-    private final ResponseMemoryPool responses;
+    private final Executor readers;
+    private final ResponseBuilder responses;
     private final CorruptionFilter corruptionFilter;
 
-    public V3Calls(AuthGuard guard, RequestLimits limits) {
+    /** A call that reserves memory while it reads its response. */
+    private interface KvCall<Q, A> {
+        CompletableFuture<RpcResult<A>> handle(Q request, AuthInfo auth, MemoryReservation memory);
+    }
+
+    /**
+     * Creates the table.
+     *
+     * @param readers runs potentially large reads; may reject them when overloaded
+     */
+    public V3Calls(AuthGuard guard, RequestLimits limits, Executor readers) {
         this.limits = limits;
-        this.responses = new ResponseMemoryPool(limits.responseBytes(), limits.waitTimeout());
+        this.readers = readers;
+        this.responses = new ResponseBuilder(readers);
         this.guard = guard;
         this.replica = guard.replica();
         this.corruptionFilter = new CorruptionFilter(replica.maintenance().corruptionGate());
     }
 
-    /**
-     * All calls but those of the Auth service.
-     *
-     * @param readers runs potentially large reads; may reject them when overloaded
-     */
+    /** All calls but those of the Auth service. */
     public List<Rpc<?, ?>> of(
             MemberService members,
             Lessor lessor,
             LockQueues queues,
-            Executor readers,
             RequiredPermission toListMembers,
             ServerInfo info) {
         return Stream.of(
-                        kv(new KvCalls(guard, limits, readers, responses)),
+                        kv(new KvCalls(guard, limits, readers)),
                         cluster(new ClusterCalls(guard, members), toListMembers),
                         lease(new LeaseCalls(guard, lessor, readers)),
                         lock(new LockCalls(guard, queues)),
@@ -88,10 +96,10 @@ public final class V3Calls {
                 rpc(AuthGrpc.getAuthenticateMethod(), "/auth/authenticate", calls.login()),
                 rpc(AuthGrpc.getAuthEnableMethod(), "/auth/enable", calls::enable),
                 rpc(AuthGrpc.getAuthDisableMethod(), "/auth/disable", calls::disable),
-                rpc(AuthGrpc.getAuthStatusMethod(), "/auth/status", reads::status),
+                readRpc(AuthGrpc.getAuthStatusMethod(), "/auth/status", reads::status),
                 rpc(AuthGrpc.getUserAddMethod(), "/auth/user/add", calls::addUser),
-                rpc(AuthGrpc.getUserGetMethod(), "/auth/user/get", reads::user),
-                rpc(AuthGrpc.getUserListMethod(), "/auth/user/list", reads::users),
+                readRpc(AuthGrpc.getUserGetMethod(), "/auth/user/get", reads::user),
+                readRpc(AuthGrpc.getUserListMethod(), "/auth/user/list", reads::users),
                 rpc(AuthGrpc.getUserDeleteMethod(), "/auth/user/delete", calls::deleteUser),
                 rpc(AuthGrpc.getUserChangePasswordMethod(), "/auth/user/changepw", calls::setPassword),
                 rpc(AuthGrpc.getUserGrantRoleMethod(), "/auth/user/grant", calls::grantRole),
@@ -101,8 +109,8 @@ public final class V3Calls {
     private Stream<Rpc<?, ?>> roles(AccountCalls calls, AccountReads reads) {
         return Stream.of(
                 rpc(AuthGrpc.getRoleAddMethod(), "/auth/role/add", calls::addRole),
-                rpc(AuthGrpc.getRoleGetMethod(), "/auth/role/get", reads::role),
-                rpc(AuthGrpc.getRoleListMethod(), "/auth/role/list", reads::roles),
+                readRpc(AuthGrpc.getRoleGetMethod(), "/auth/role/get", reads::role),
+                readRpc(AuthGrpc.getRoleListMethod(), "/auth/role/list", reads::roles),
                 rpc(AuthGrpc.getRoleDeleteMethod(), "/auth/role/delete", calls::deleteRole),
                 rpc(AuthGrpc.getRoleGrantPermissionMethod(), "/auth/role/grant", calls::grantPermission),
                 rpc(AuthGrpc.getRoleRevokePermissionMethod(), "/auth/role/revoke", calls::revokePermission));
@@ -110,16 +118,16 @@ public final class V3Calls {
 
     private Stream<Rpc<?, ?>> kv(KvCalls kv) {
         return Stream.of(
-                rpc(KVGrpc.getRangeMethod(), "/kv/range", kv::range),
-                rpc(KVGrpc.getPutMethod(), "/kv/put", kv::put),
-                rpc(KVGrpc.getDeleteRangeMethod(), "/kv/deleterange", kv::deleteRange),
-                rpc(KVGrpc.getTxnMethod(), "/kv/txn", kv::txn),
+                kvRpc(KVGrpc.getRangeMethod(), "/kv/range", kv::range),
+                kvRpc(KVGrpc.getPutMethod(), "/kv/put", kv::put),
+                kvRpc(KVGrpc.getDeleteRangeMethod(), "/kv/deleterange", kv::deleteRange),
+                kvRpc(KVGrpc.getTxnMethod(), "/kv/txn", kv::txn),
                 rpc(KVGrpc.getCompactMethod(), "/kv/compaction", kv::compact));
     }
 
     private Stream<Rpc<?, ?>> cluster(ClusterCalls cluster, RequiredPermission toList) {
         return Stream.of(
-                rpc(ClusterGrpc.getMemberListMethod(), "/cluster/member/list", require(toList, cluster::list)),
+                readRpc(ClusterGrpc.getMemberListMethod(), "/cluster/member/list", require(toList, cluster::list)),
                 rpc(ClusterGrpc.getMemberAddMethod(), "/cluster/member/add", guard.requireRoot(cluster::add)),
                 rpc(ClusterGrpc.getMemberRemoveMethod(), "/cluster/member/remove", guard.requireRoot(cluster::remove)),
                 rpc(ClusterGrpc.getMemberUpdateMethod(), "/cluster/member/update", guard.requireRoot(cluster::update)),
@@ -133,11 +141,11 @@ public final class V3Calls {
         return Stream.of(
                 rpc(LeaseGrpc.getLeaseGrantMethod(), "/lease/grant", lease::grant),
                 rpc(LeaseGrpc.getLeaseRevokeMethod(), "/lease/revoke", lease::revoke),
-                rpc(
+                readRpc(
                         LeaseGrpc.getLeaseTimeToLiveMethod(),
                         "/lease/timetolive",
                         guard.require(ANY_USER, lease::timeToLive)),
-                rpc(LeaseGrpc.getLeaseLeasesMethod(), "/lease/leases", lease::leases));
+                readRpc(LeaseGrpc.getLeaseLeasesMethod(), "/lease/leases", lease::leases));
     }
 
     private Stream<Rpc<?, ?>> lock(LockCalls lock) {
@@ -147,13 +155,16 @@ public final class V3Calls {
     private Stream<Rpc<?, ?>> election(ElectionCalls election) {
         return Stream.of(
                 rpc(ElectionGrpc.getProclaimMethod(), "/election/proclaim", election::proclaim),
-                rpc(ElectionGrpc.getLeaderMethod(), "/election/leader", election::leader),
+                readRpc(ElectionGrpc.getLeaderMethod(), "/election/leader", election::leader),
                 rpc(ElectionGrpc.getResignMethod(), "/election/resign", election::resign));
     }
 
     private Stream<Rpc<?, ?>> maintenance(MaintenanceCalls maintenance) {
         return Stream.of(
-                rpc(MaintenanceGrpc.getStatusMethod(), "/maintenance/status", require(ANY_USER, maintenance::status)),
+                readRpc(
+                        MaintenanceGrpc.getStatusMethod(),
+                        "/maintenance/status",
+                        require(ANY_USER, maintenance::status)),
                 rpc(MaintenanceGrpc.getAlarmMethod(), "/maintenance/alarm", alarm(maintenance)),
                 rpc(
                         MaintenanceGrpc.getDefragmentMethod(),
@@ -171,14 +182,36 @@ public final class V3Calls {
                         require(ROOT, maintenance::downgrade)));
     }
 
+    /** A call that may change something, and so keeps its response while that waits for memory. */
     private <Q extends Message, A extends Message> Rpc<Q, A> rpc(
             MethodDescriptor<Q, A> method, String path, AuthenticatedCall<Q, A> call) {
-        var handler = unlessLearner(exposesData(path) ? corruptionFilter.wrapUnary(call) : call);
-        return new Rpc<>(
-                method,
-                path,
-                (request, headers) -> guard.call(handler, request, headers).thenApply(responses::reserveFor),
-                new CallCounter());
+        var filtered = filter(path, call);
+        Rpc.Handler<Q, A> handler = (request, headers, memory) -> guard.call(filtered, request, headers)
+                .thenCompose(it -> responses.finishWrite(memory, it, () -> CompletableFuture.completedFuture(it)));
+        return new Rpc<>(method, path, handler, new CallCounter());
+    }
+
+    /** A call that changes nothing, and so is repeated if its response has to wait for memory. */
+    private <Q extends Message, A extends Message> Rpc<Q, A> readRpc(
+            MethodDescriptor<Q, A> method, String path, AuthenticatedCall<Q, A> call) {
+        var filtered = filter(path, call);
+        Rpc.Handler<Q, A> handler = (request, headers, memory) -> {
+            ResponseBuilder.Attempt<A> attempt = () -> guard.call(filtered, request, headers);
+            return attempt.run().thenCompose(first -> responses.finishRead(memory, first, attempt));
+        };
+        return new Rpc<>(method, path, handler, new CallCounter());
+    }
+
+    private <Q extends Message, A extends Message> Rpc<Q, A> kvRpc(
+            MethodDescriptor<Q, A> method, String path, KvCall<Q, A> call) {
+        Rpc.Handler<Q, A> handler = (request, headers, memory) ->
+                guard.call(filter(path, (Q it, AuthInfo auth) -> call.handle(it, auth, memory)), request, headers);
+        return new Rpc<>(method, path, handler, new CallCounter());
+    }
+
+    private <Q extends Message, A extends Message> AuthenticatedCall<Q, A> filter(
+            String path, AuthenticatedCall<Q, A> call) {
+        return unlessLearner(exposesData(path) ? corruptionFilter.wrapUnary(call) : call);
     }
 
     private <Q, A> AuthenticatedCall<Q, A> require(

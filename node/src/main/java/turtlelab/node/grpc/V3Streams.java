@@ -57,7 +57,7 @@ public final class V3Streams {
 
     /** All streaming calls. */
     public List<StreamingRpc<?, ?>> of(
-            WatchHub watchHub, RequestLimits limits, List<Rpc<?, ?>> unary, ServerInfo info) {
+            WatchHub watchHub, RequestLimits limits, List<Rpc<?, ?>> unary, ResponseMemoryPool responses, ServerInfo info) {
         var snapshot = SnapshotStream.server(replica, info);
         var loader = new PieceLoader(HeapShares.RESPONSE_PIECES);
         var elections = new ElectionCalls(guard, queues);
@@ -76,7 +76,7 @@ public final class V3Streams {
                         guard.failOnAuthEnable(elections.observe(loader))),
                 watch(new WatchCalls(guard, watchHub, loader, limits.maxRequestBytes())),
                 StreamingRpc.of(
-                        KVGrpc.getRangeStreamMethod(), "/kv/rangestream", leader.wrap(RangeStream.server(unary))),
+                        KVGrpc.getRangeStreamMethod(), "/kv/rangestream", leader.wrap(RangeStream.server(unary, responses))),
                 // Learners serve it too, and it needs no leader.
                 StreamingRpc.of(
                         MaintenanceGrpc.getSnapshotMethod(),

@@ -12,6 +12,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import turtlelab.node.base.Closer;
+import turtlelab.node.base.HeapShares;
 import turtlelab.node.base.TimeSource;
 import turtlelab.node.grpc.CallObserver;
 import turtlelab.node.grpc.KeepalivePolicy;
@@ -25,6 +26,7 @@ import turtlelab.node.grpc.auth.AuthGuard;
 import turtlelab.node.grpc.server.RpcServer;
 import turtlelab.node.grpc.stream.CorruptionFilter;
 import turtlelab.node.grpc.stream.RequireLeaderFilter;
+import turtlelab.node.grpc.stream.SendBudget;
 import turtlelab.node.http.health.HealthEndpoint;
 import turtlelab.node.lease.concurrency.LockQueues;
 import turtlelab.node.listener.ConnectionMux;
@@ -153,15 +155,15 @@ public final class ClientPort implements AutoCloseable {
         var reads = workers("read-", MAX_WAITING_READS, opening);
         var hashing = workers("password-", MAX_WAITING_PASSWORDS, opening);
         var queues = opening.add(LockQueues.start(services.replica(), services.lessor()));
-        var table = new V3Calls(guard, limits);
+        var table = new V3Calls(guard, limits, reads);
         var calls = new ArrayList<>(
-                table.of(services.members(), services.lessor(), queues, reads, toList, services.info()));
+                table.of(services.members(), services.lessor(), queues, toList, services.info()));
         calls.addAll(table.ofAccounts(
                 new AccountCalls(guard, services.authenticator().passwordHasher(), hashing)));
-        return new V3Api(
-                calls,
-                new V3Streams(guard, services.lessor(), queues, leader, corruption)
-                        .of(services.watchHub(), limits, calls, services.info()));
+        var responses = services.responses();
+        var streaming = new V3Streams(guard, services.lessor(), queues, leader, corruption)
+                .of(services.watchHub(), limits, calls, responses, services.info());
+        return new V3Api(calls, streaming, new SendBudget(HeapShares.SEND_BUFFERS), responses);
     }
 
     /** The bound addresses, in the order of the settings. */

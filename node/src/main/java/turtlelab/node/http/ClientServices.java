@@ -7,6 +7,7 @@ import turtlelab.node.auth.Authenticator;
 import turtlelab.node.auth.PasswordHasher;
 import turtlelab.node.base.ServerInfo;
 import turtlelab.node.consensus.FatalHandler;
+import turtlelab.node.grpc.ResponseMemoryPool;
 import turtlelab.node.lease.Lessor;
 import turtlelab.node.member.MemberService;
 import turtlelab.node.replica.Replica;
@@ -17,6 +18,7 @@ import turtlelab.node.watch.WatchHub;
  *
  * @param watchHub closed by their owner, after the port
  * @param registry the registry for {@code /metrics}; one per client port
+ * @param responses shared with the v2 API
  * @param fatal called when socket buffers run out
  */
 public record ClientServices(
@@ -28,10 +30,16 @@ public record ClientServices(
         NodeMetrics nodeMetrics,
         PrometheusRegistry registry,
         ServerInfo info,
+        ResponseMemoryPool responses,
         FatalHandler fatal) {
     /** Services without node metrics or auth tokens. */
     public ClientServices(
-            Replica replica, MemberService members, Lessor lessor, WatchHub watchHub, FatalHandler fatal) {
+            Replica replica,
+            MemberService members,
+            Lessor lessor,
+            WatchHub watchHub,
+            ResponseMemoryPool responses,
+            FatalHandler fatal) {
         this(
                 replica,
                 members,
@@ -41,6 +49,7 @@ public record ClientServices(
                 NodeMetrics.UNKNOWN,
                 new PrometheusRegistry(),
                 ServerInfo.DEFAULT,
+                responses,
                 fatal);
     }
 }

@@ -19,6 +19,7 @@ import turtlelab.node.state.alarm.RaisedAlarm;
 import turtlelab.node.state.auth.Accounts;
 import turtlelab.node.state.corruption.RevisionSpan;
 import turtlelab.node.state.lease.LeaseView;
+import turtlelab.node.state.mvcc.AppliedWrite;
 import turtlelab.node.state.mvcc.KvResponse;
 import turtlelab.node.state.mvcc.KvTables;
 import turtlelab.node.state.mvcc.KvView;
@@ -237,6 +238,11 @@ final class CurrentState implements StateView {
         @Override
         public KvResponse readOnlyTxn(Operation.Txn txn, ResponseBudget budget) {
             return read(now -> now.kv().readOnlyTxn(txn, budget));
+        }
+
+        @Override
+        public KvResponse responseTo(AppliedWrite write, ResponseBudget budget) {
+            return read(now -> now.kv().responseTo(write, budget));
         }
     }
 }

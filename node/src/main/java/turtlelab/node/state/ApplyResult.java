@@ -2,6 +2,7 @@ package turtlelab.node.state;
 
 import java.util.List;
 import turtlelab.node.state.alarm.RaisedAlarm;
+import turtlelab.node.state.mvcc.AppliedWrite;
 import turtlelab.node.state.mvcc.KvResult;
 import turtlelab.node.state.v2.V2Result;
 import turtlelab.node.state.v2.auth.V2AuthResult;
@@ -13,6 +14,9 @@ public sealed interface ApplyResult {
 
     /** The v3 response and the store's revision after it. */
     record Kv(KvResult response, long revision) implements ApplyResult {}
+
+    /** A v3 write whose response must be read from the history, and the store's revision after it. */
+    record KvDeferred(AppliedWrite write, long revision) implements ApplyResult {}
 
     /** The v2 response (success or error) with the tree's index. */
     record V2(V2Result response) implements ApplyResult {}

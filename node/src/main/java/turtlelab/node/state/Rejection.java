@@ -17,10 +17,8 @@ public enum Rejection {
     LEASE_EXISTS,
     LEASE_TTL_TOO_LARGE,
     REQUEST_TOO_LARGE,
-    /** The response is too large. A write has still been applied. */
+    /** The response does not fit into memory. A write has still been applied. */
     ANSWER_TOO_LARGE,
-    /** The shared response budget is exhausted. A write has still been applied. */
-    ANSWERS_CROWDED,
     NO_SPACE,
     /**
      * This member has no memory left for v2 keys; decided before the proposal, like the next two.

@@ -160,6 +160,7 @@ public final class ReplicatedState implements StateView {
     private ApplyResult write(Operation operation, ResponseBudget budget) {
         return switch (kv.apply(operation, budget)) {
             case KvResponse.Success(var response) -> new ApplyResult.Kv(response, kv.revision());
+            case KvResponse.Deferred(var write) -> new ApplyResult.KvDeferred(write, kv.revision());
             case KvResponse.Refused(var rejection) -> new ApplyResult.Refused(rejection);
         };
     }

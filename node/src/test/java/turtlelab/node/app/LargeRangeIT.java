@@ -192,6 +192,6 @@ class LargeRangeIT {
                 .build();
 
         assertThatThrownBy(() -> kv.txn(txn)).hasMessageContaining("raise the heap");
-        assertThat(process.output()).contains("Txn was refused", "TURTLED_HEAP");
+        assertThat(process.output()).contains("the response to Txn was too large", "TURTLED_HEAP");
     }
 }

@@ -27,8 +27,6 @@ class EtcdErrorTest {
             NOT_FOUND etcdserver: member not found
             RESOURCE_EXHAUSTED etcdserver: mvcc: database space exceeded
             RESOURCE_EXHAUSTED etcdserver: too many requests
-            RESOURCE_EXHAUSTED etcdserver: response too large; request less, or raise the heap\
-             (any writes were applied)
             UNIMPLEMENTED etcdserver: turtled has one version; practise downgrades on real etcd
             UNIMPLEMENTED etcdserver: RangeStream supports no sorting or revision filters
             FAILED_PRECONDITION etcdserver: lease already exists
@@ -89,9 +87,9 @@ class EtcdErrorTest {
             UNAVAILABLE etcdserver: request timed out, leader transfer took too long
             UNAVAILABLE etcdserver: authentication was enabled; retry the request
             UNIMPLEMENTED etcdserver: not supported by this node
-            RESOURCE_EXHAUSTED etcdserver: too many large responses in flight; retry later\
-             (writes were applied)
-            RESOURCE_EXHAUSTED etcdserver: too many large responses in flight; retry later
+            RESOURCE_EXHAUSTED etcdserver: response too large; request less, or raise the heap (TURTLED_HEAP)
+            UNKNOWN etcdserver: the write was applied, but has a response too large for the heap (TURTLED_HEAP)
+            UNKNOWN etcdserver: the write was applied, but a compaction has removed the values of its response
             RESOURCE_EXHAUSTED etcdserver: request has too many elements; split it, or raise the\
              heap (TURTLED_HEAP)
             RESOURCE_EXHAUSTED etcdserver: no memory for more v2 keys; delete some, or raise the\

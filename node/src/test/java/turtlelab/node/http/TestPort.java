@@ -7,6 +7,7 @@ import java.util.List;
 import turtlelab.node.base.TimeSource;
 import turtlelab.node.grpc.KeepalivePolicy;
 import turtlelab.node.grpc.RequestLimits;
+import turtlelab.node.grpc.ResponseMemoryPool;
 import turtlelab.node.lease.StandaloneLessor;
 import turtlelab.node.listener.ListenAddresses;
 import turtlelab.node.replica.FakeReplica;
@@ -23,6 +24,7 @@ public final class TestPort implements AutoCloseable {
     private final FakeMembers members = new FakeMembers(replica);
     private final WatchHub watchHub =
             WatchHub.start(replica, TimeSource.SYSTEM, PROGRESS_INTERVAL, new ThrowingHandler());
+    private final ResponseMemoryPool responses;
     private final ClientPort port;
 
     public TestPort() throws Exception {
@@ -34,6 +36,7 @@ public final class TestPort implements AutoCloseable {
     }
 
     TestPort(RequestLimits limits, AccessRules access) throws Exception {
+        responses = new ResponseMemoryPool(limits);
         port = ClientPort.open(
                 new ClientPort.Settings(
                         new ListenAddresses(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))),
@@ -44,7 +47,8 @@ public final class TestPort implements AutoCloseable {
                         "0.0.1-test",
                         ELECTION_TIMEOUT,
                         access),
-                new ClientServices(replica, members, StandaloneLessor.of(replica), watchHub, new ThrowingHandler()),
+                new ClientServices(
+                        replica, members, StandaloneLessor.of(replica), watchHub, responses, new ThrowingHandler()),
                 RouteModule.NONE,
                 TimeSource.SYSTEM);
     }
@@ -59,6 +63,11 @@ public final class TestPort implements AutoCloseable {
 
     WatchHub watches() {
         return watchHub;
+    }
+
+    /** The number of calls whose responses wait for memory. */
+    public int waitingResponses() {
+        return responses.waiterCount();
     }
 
     public InetSocketAddress address() {

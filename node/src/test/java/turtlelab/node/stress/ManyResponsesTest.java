@@ -1,28 +1,36 @@
 package turtlelab.node.stress;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static turtlelab.common.fixture.Eventually.eventually;
 
 import com.google.common.util.concurrent.ListenableFuture;
 import com.google.protobuf.ByteString;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
+import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.netty.NettyChannelBuilder;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import turtlelab.api.CompactionRequest;
 import turtlelab.api.DeleteRangeRequest;
+import turtlelab.api.DeleteRangeResponse;
 import turtlelab.api.KVGrpc;
 import turtlelab.api.PutRequest;
 import turtlelab.api.RangeRequest;
@@ -38,14 +46,14 @@ class ManyResponsesTest {
     private static final int LARGE = 100_000;
     private static final int BUDGET = 250_000;
     private static final int WINDOW = 64 * 1024;
-    private static final String OVERLOADED =
-            "etcdserver: too many large responses in flight; retry later (writes were applied)";
+    private static final String LESS = "{\"key\":\"bGVzcw==\"}";
+    private static final Duration NEVER = Duration.ofHours(1);
 
     private TestPort port;
     private ManagedChannel channel;
 
-    private void open(Duration timeout) throws Exception {
-        port = new TestPort(new RequestLimits(128, 1_572_864, BUDGET, 1 << 23, timeout));
+    private void open(Duration stallTimeout) throws Exception {
+        port = new TestPort(new RequestLimits(128, 1_572_864, BUDGET, 1 << 23, NEVER, stallTimeout, 0));
         channel = connection();
     }
 
@@ -63,37 +71,55 @@ class ManyResponsesTest {
     }
 
     @Test
-    void writesAreAppliedEvenWithoutMemoryForTheResponse() throws Exception {
-        open(Duration.ofMinutes(1));
-        var calls = new ArrayList<UnreadCall<?>>();
-        for (int i = 0; i < 8; i++) {
+    void anAppliedDeleteReturnsItsPreviousValueOnceMemoryIsFree() throws Exception {
+        open(NEVER);
+        var holders = fillBudget();
+        var deletes = new ArrayList<ListenableFuture<DeleteRangeResponse>>();
+        for (int i = 0; i < 6; i++) {
             put("k" + i);
+            deletes.add(KVGrpc.newFutureStub(channel).deleteRange(delete("k" + i)));
+            awaitQueue(deletes.size());
+            assertThat(read(range("k" + i)).get().getCount()).isZero();
+            put("k" + i, "newer");
         }
-        for (int i = 0; i < 8; i++) {
-            calls.add(new UnreadCall<>(KVGrpc.getDeleteRangeMethod(), delete("k" + i)));
-            calls.getLast().awaitHeaders();
+        holders.forEach(UnreadCall::cancel);
+
+        for (var delete : deletes) {
+            assertThat(delete.get().getPrevKvs(0).getValue().size()).isEqualTo(LARGE);
         }
-        for (var refused : calls.subList(2, 8)) {
-            assertThat(refused.end().getCode()).isEqualTo(Status.Code.RESOURCE_EXHAUSTED);
-            assertThat(refused.end().getDescription()).isEqualTo(OVERLOADED);
-        }
-        assertThat(calls.subList(0, 2)).noneMatch(UnreadCall::isOver);
-        var all = RangeRequest.newBuilder().setKey(utf8("k")).setRangeEnd(utf8("l"));
-        assertThat(read(all.build()).get().getCount()).isZero();
-        calls.forEach(UnreadCall::cancel);
-        put("k9");
-        assertThat(read(range("k9")).get().getKvsCount()).isOne();
-        var deleted = KVGrpc.newBlockingStub(channel).deleteRange(delete("k9"));
-        assertThat(deleted.getPrevKvsCount()).isOne();
+    }
+
+    @Test
+    void aWriteWhoseValuesAreCompactedWhileItWaitsSaysThatItWasApplied() throws Exception {
+        open(NEVER);
+        var holders = fillBudget();
+        var delete = KVGrpc.newFutureStub(channel).deleteRange(delete("k"));
+        awaitQueue(1);
+        long revision = read(range("k")).get().getHeader().getRevision();
+        var _ = KVGrpc.newBlockingStub(channel)
+                .compact(CompactionRequest.newBuilder().setRevision(revision).build());
+        holders.forEach(UnreadCall::cancel);
+
+        assertThat(failure(delete)).hasMessageStartingWith("UNKNOWN: etcdserver: the write was applied");
+    }
+
+    private List<UnreadCall<?>> fillBudget() throws InterruptedException {
+        put("k");
+        return List.of(unread(), unread());
+    }
+
+    private void awaitQueue(int waiters) {
+        eventually(waiters + " responses wait", port::waitingResponses, it -> it == waiters);
     }
 
     @Test
     void aReadWaitsForItsTurn() throws Exception {
-        open(Duration.ofMinutes(1));
+        open(NEVER);
         put("k");
         var first = unread();
         var second = unread();
         var third = read(range("k"));
+        awaitQueue(1);
         put("small", "1");
         assertThat(read(range("small")).get().getKvsCount()).isOne();
         assertThat(third.isDone()).isFalse();
@@ -120,26 +146,57 @@ class ManyResponsesTest {
     }
 
     @Test
-    void aCallThatTimesOutWaitingGetsTheReason() throws Exception {
-        open(Duration.ofMillis(20));
-        put("k");
-        var first = unread();
-        var second = unread();
-        var third = read(range("k"));
-        assertThat(failure(third)).hasMessageEndingWith("in flight; retry later");
-        first.cancel();
-        second.cancel();
+    void aClientThatDoesNotReadIsDisconnectedOnceAnotherWaits() throws Exception {
+        open(Duration.ofMillis(100));
+        var holders = fillBudget();
+        var patient = new UnreadCall<>(KVGrpc.getRangeMethod(), range("k"));
+
+        assertThat(patient.awaitHeaders()).isTrue();
+        eventually("a stalled client is disconnected", () -> holders.stream().anyMatch(UnreadCall::isDisconnected));
+        patient.cancel();
+        holders.forEach(UnreadCall::cancel);
+    }
+
+    @Test
+    void callsLeaveTheQueueWhenTheirClientsGiveUp() throws Exception {
+        open(NEVER);
+        var holders = fillBudget();
+        put("less", "v".repeat(LARGE / 2));
+        var overGrpc = read(range("k"));
+        try (var overHttp =
+                new Socket(port.address().getAddress(), port.address().getPort())) {
+            var request = "POST /v3/kv/range HTTP/1.1\r\nHost: x\r\nContent-Length: 18\r\n\r\n" + LESS;
+            overHttp.getOutputStream().write(request.getBytes(UTF_8));
+            awaitQueue(2);
+        }
+        awaitQueue(1);
+        assertThat(overGrpc.cancel(true)).isTrue();
+        awaitQueue(0);
+        holders.forEach(UnreadCall::cancel);
+    }
+
+    @Test
+    void aCallOfTheGatewayWaitsForItsTurn() throws Exception {
+        open(NEVER);
+        var holders = fillBudget();
+        put("less", "v".repeat(LARGE / 2));
+        var response = new FutureTask<>(() -> posted(LESS));
+        Thread.ofVirtual().name("client").start(response);
+        awaitQueue(1);
+        holders.forEach(UnreadCall::cancel);
+
+        assertThat(response.get()).startsWith("200").contains("dnZ2");
     }
 
     /** As text it takes twice as much again. */
     @Test
     void theGatewayReservesMemoryForTheJsonText() throws Exception {
-        open(Duration.ofMinutes(1));
+        open(NEVER);
         put("k");
         put("less", "v".repeat(LARGE / 2));
         for (int i = 0; i < 5; i++) {
             assertThat(posted("{\"key\":\"aw==\"}")).startsWith("429").contains("response too large");
-            assertThat(posted("{\"key\":\"bGVzcw==\"}")).startsWith("200").contains("dnZ2");
+            assertThat(posted(LESS)).startsWith("200").contains("dnZ2");
         }
         var streamed = read(range("k")).get();
         assertThat(streamed.getKvsCount()).isOne();
@@ -192,7 +249,6 @@ class ManyResponsesTest {
     /** A call on its own connection whose response the client does not read. */
     private final class UnreadCall<A> {
         private final CompletableFuture<Boolean> begun = new CompletableFuture<>();
-        private final CompletableFuture<Status> ended = new CompletableFuture<>();
         private final ManagedChannel own = connection();
         private final ClientCall<?, A> call;
 
@@ -208,7 +264,6 @@ class ManyResponsesTest {
                         @Override
                         public void onClose(Status status, Metadata trailers) {
                             begun.complete(false);
-                            ended.complete(status);
                         }
                     },
                     new Metadata());
@@ -222,12 +277,8 @@ class ManyResponsesTest {
             return begun.orTimeout(TestTimeouts.seconds(20), TimeUnit.SECONDS).join();
         }
 
-        Status end() {
-            return ended.orTimeout(TestTimeouts.seconds(20), TimeUnit.SECONDS).join();
-        }
-
-        boolean isOver() {
-            return ended.isDone();
+        boolean isDisconnected() {
+            return own.getState(false) != ConnectivityState.READY;
         }
 
         void cancel() {

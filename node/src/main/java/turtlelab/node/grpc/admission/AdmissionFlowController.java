@@ -46,7 +46,7 @@ public final class AdmissionFlowController extends ForwardingFlowController {
     /** Installs the controller on a connection. Call before the first read. */
     public static void install(Channel channel, AdmissionConfig admission) {
         var http2 = channel.pipeline().get(Http2ConnectionHandler.class);
-        Http2Call.install(http2);
+        Http2Call.install(http2, channel);
         var controller = new AdmissionFlowController(http2, channel, admission);
         RapidResetLimit.install(http2, controller.context);
         var connection = http2.connection();

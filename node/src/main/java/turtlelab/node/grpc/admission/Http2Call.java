@@ -2,15 +2,19 @@ package turtlelab.node.grpc.admission;
 
 import io.grpc.Status;
 import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPromise;
 import io.netty.handler.codec.http2.DefaultHttp2Headers;
+import io.netty.handler.codec.http2.Http2Connection;
 import io.netty.handler.codec.http2.Http2ConnectionHandler;
 import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2Exception;
 import io.netty.handler.codec.http2.Http2FrameListenerDecorator;
 import io.netty.handler.codec.http2.Http2Headers;
+import io.netty.handler.codec.http2.Http2Stream;
+import io.netty.util.AttributeKey;
 import java.nio.channels.ClosedChannelException;
 
 /**
@@ -21,8 +25,13 @@ import java.nio.channels.ClosedChannelException;
 public record Http2Call(Http2ConnectionHandler http2, ChannelHandlerContext context, int id) {
     private static final ScopedValue<Http2Call> STARTING = ScopedValue.newInstance();
 
+    /** A connection's key for the sum of the window updates that each of its streams has received. */
+    private static final AttributeKey<Http2Connection.PropertyKey> GRANTED = AttributeKey.valueOf("grantedBytes");
+
     /** Makes {@link #starting} available to the handlers of a connection's calls. */
-    static void install(Http2ConnectionHandler http2) {
+    static void install(Http2ConnectionHandler http2, Channel channel) {
+        var granted = http2.connection().newKey();
+        channel.attr(GRANTED).set(granted);
         var decoder = http2.decoder();
         decoder.frameListener(new Http2FrameListenerDecorator(decoder.frameListener()) {
             @Override
@@ -40,6 +49,15 @@ public record Http2Call(Http2ConnectionHandler http2, ChannelHandlerContext cont
                     super.onHeadersRead(context, id, headers, dependency, weight, exclusive, padding, end);
                     return id;
                 });
+            }
+
+            @Override
+            public void onWindowUpdateRead(ChannelHandlerContext context, int id, int bytes) throws Http2Exception {
+                var stream = http2.connection().stream(id);
+                if (stream != null) {
+                    stream.setProperty(granted, grantedBytes(stream, granted) + bytes);
+                }
+                super.onWindowUpdateRead(context, id, bytes);
             }
         });
     }
@@ -80,6 +98,29 @@ public record Http2Call(Http2ConnectionHandler http2, ChannelHandlerContext cont
         }
         var _ = http2.encoder().writeData(context, id, Unpooled.wrappedBuffer(bytes), 0, false, written);
         http2.flush(context);
+    }
+
+    /** Whether data waits for the client, in this stream's flow control or before the socket. Event loop only. */
+    public boolean hasUnsentData() {
+        var stream = http2.connection().stream(id);
+        var channel = context.channel();
+        return channel.bytesBeforeUnwritable() < channel.config().getWriteBufferHighWaterMark()
+                || (stream != null && http2.encoder().flowController().hasFlowControlled(stream));
+    }
+
+    /** A number that grows by each byte of the response that flow control lets go. Event loop only. */
+    public long sendProgress() {
+        var stream = http2.connection().stream(id);
+        if (stream == null) {
+            return 0;
+        }
+        return grantedBytes(stream, context.channel().attr(GRANTED).get())
+                - http2.encoder().flowController().windowSize(stream);
+    }
+
+    private static long grantedBytes(Http2Stream stream, Http2Connection.PropertyKey key) {
+        Long sum = stream.getProperty(key);
+        return sum == null ? 0 : sum;
     }
 
     /** Returns the memory of the handled requests to their budget, although the call stays open. Any thread. */

@@ -138,7 +138,7 @@ public final class RpcServer implements AutoCloseable {
         var services = new LinkedHashMap<String, ServerServiceDefinition.Builder>();
         Function<String, ServerServiceDefinition.Builder> of =
                 name -> services.computeIfAbsent(name, ServerServiceDefinition::builder);
-        api.unary().forEach(call -> add(of.apply(call.service()), call, replica, api.sendBudget(), traffic));
+        api.unary().forEach(call -> add(of.apply(call.service()), call, replica, api, traffic));
         api.streaming().forEach(call -> add(of.apply(call.service()), call, streams, api.sendBudget(), traffic));
         return services.values().stream()
                 .map(ServerServiceDefinition.Builder::build)
@@ -146,12 +146,8 @@ public final class RpcServer implements AutoCloseable {
     }
 
     private static <Q extends Message, A extends Message> void add(
-            ServerServiceDefinition.Builder service,
-            Rpc<Q, A> call,
-            Replica replica,
-            SendBudget budget,
-            GrpcTraffic traffic) {
-        service.addMethod(IncomingMessage.of(call.method()), new UnaryHandler<>(call, replica, budget, traffic));
+            ServerServiceDefinition.Builder service, Rpc<Q, A> call, Replica replica, V3Api api, GrpcTraffic traffic) {
+        service.addMethod(IncomingMessage.of(call.method()), new UnaryHandler<>(call, replica, api, traffic));
     }
 
     private static <Q extends Message, A> void add(

@@ -9,9 +9,12 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import turtlelab.node.grpc.CallObserver;
 import turtlelab.node.grpc.EtcdError;
+import turtlelab.node.grpc.MemoryReservation;
 import turtlelab.node.grpc.RequestStats;
+import turtlelab.node.grpc.ResponseMemoryPool;
 import turtlelab.node.grpc.Rpc;
 import turtlelab.node.grpc.RpcResult;
+import turtlelab.node.grpc.V3Api;
 import turtlelab.node.grpc.admission.Http2Call;
 import turtlelab.node.grpc.stream.RequireLeaderFilter;
 import turtlelab.node.grpc.stream.SendBudget;
@@ -23,13 +26,18 @@ import turtlelab.node.replica.Replica;
  * connection's event loop, and the thread that completes the future sends the response.
  */
 final class UnaryHandler<Q extends Message, A extends Message> implements ServerCallHandler<IncomingMessage<Q>, A> {
+    /** The heap of a call whose response waits for memory. */
+    private static final int CALL_BYTES = 4 * 1024;
+
     private final Rpc<Q, A> rpc;
     private final Replica replica;
     private final SendBudget budget;
+    private final ResponseMemoryPool responses;
     private final GrpcTraffic traffic;
 
-    UnaryHandler(Rpc<Q, A> rpc, Replica replica, SendBudget budget, GrpcTraffic traffic) {
-        this.budget = budget;
+    UnaryHandler(Rpc<Q, A> rpc, Replica replica, V3Api api, GrpcTraffic traffic) {
+        this.budget = api.sendBudget();
+        this.responses = api.responses();
         this.traffic = traffic;
         this.rpc = rpc;
         this.replica = replica;
@@ -51,7 +59,7 @@ final class UnaryHandler<Q extends Message, A extends Message> implements Server
             return;
         }
         switch (rpcResult) {
-            case RpcResult.Ok<A>(var message, var _) -> {
+            case RpcResult.Ok<A>(var message) -> {
                 call.sendHeaders(new Metadata());
                 call.sendMessage(message);
                 call.close(Status.OK, new Metadata());
@@ -68,6 +76,7 @@ final class UnaryHandler<Q extends Message, A extends Message> implements Server
         private RequestStats stats = RequestStats.NONE;
         private Consumer<RpcResult<? extends Message>> observer = CallObserver.IGNORE_RESULT;
         private final Http2Call stream = Http2Call.starting();
+        private final MemoryReservation memory = responses.open(1, CALL_BYTES);
         private final ReservationHolder reservation = new ReservationHolder();
 
         CallListener(ServerCall<IncomingMessage<Q>, A> call, Metadata headers) {
@@ -95,23 +104,26 @@ final class UnaryHandler<Q extends Message, A extends Message> implements Server
             } else if (!closed) {
                 stats = RequestStats.begin(rpc, received);
                 observer = rpc.counter().observer().begin(received);
-                var _ = rpc.invoke(received, headers).thenAccept(this::send);
+                var _ = rpc.invoke(received, headers, memory).thenAccept(this::send);
             }
         }
 
         private void send(RpcResult<A> rpcResult) {
             stats.end(rpcResult);
             observer.accept(rpcResult);
-            if (rpcResult instanceof RpcResult.Ok<A>(var message, var held)) {
-                var parts = held.parts();
+            if (rpcResult instanceof RpcResult.Ok<A>(var message)) {
+                var parts = memory.parts();
                 if (parts.isPresent() || !RequestBudget.isSmall(message.getSerializedSize())) {
                     stream.releaseRequest(); // The call stays open for as long as its client does not read.
                 }
+                memory.whenAwaited(() -> new StallDetector(stream, memory, responses.stallTimeout()).schedule());
                 if (parts.isPresent()) {
-                    new LargeRangeSender(stream, budget, traffic).start(message, parts.get(), held);
+                    new LargeRangeSender(stream, budget, traffic).start(message, parts.get(), memory);
                     return;
                 }
-                reservation.hold(held);
+                reservation.hold(memory);
+            } else {
+                memory.close();
             }
             respond(call, rpcResult);
         }
@@ -126,6 +138,7 @@ final class UnaryHandler<Q extends Message, A extends Message> implements Server
         public void onCancel() {
             stats.cancel();
             observer.accept(RpcResult.<A>failed(EtcdError.DEADLINE_EXCEEDED));
+            memory.abandon();
             reservation.release();
         }
 

@@ -25,6 +25,15 @@ public final class OpenStreams {
         return memory.tryAcquire(bytes);
     }
 
+    public boolean hasRoomFor(long bytes) {
+        return bytes <= memory.available();
+    }
+
+    /** Counts a call that cannot be refused any more. */
+    public void reserve(long bytes) {
+        memory.add(bytes);
+    }
+
     public void release(long bytes) {
         memory.release(bytes);
     }

@@ -26,6 +26,9 @@ public abstract class PacedStream<Q, A> implements StreamListener<Q> {
     /** Sends all responses and ends the call; may block. */
     protected abstract void serve(Q request);
 
+    /** Ends any wait of {@link #serve} other than that for the client, because the call has ended. */
+    protected void cancel() {}
+
     @Override
     public final void request(Q request) {
         started = true;
@@ -48,6 +51,7 @@ public abstract class PacedStream<Q, A> implements StreamListener<Q> {
     @Override
     public final void closed() {
         waiter.close();
+        cancel();
     }
 
     /** Waits until the client is ready; throws if the call has ended or timed out. */

@@ -16,15 +16,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import turtlelab.api.RangeResponse;
-import turtlelab.node.grpc.EtcdError;
-import turtlelab.node.grpc.MemoryReservation;
+import turtlelab.node.grpc.RangeParts;
 import turtlelab.node.grpc.RequestLimits;
-import turtlelab.node.grpc.RequestStats;
-import turtlelab.node.grpc.ResponseLimitLog;
+import turtlelab.node.grpc.ResponseMemoryPool;
 import turtlelab.node.grpc.Rpc;
 import turtlelab.node.grpc.RpcResult;
 import turtlelab.node.grpc.V3Api;
@@ -33,6 +28,7 @@ import turtlelab.node.http.gateway.websocket.JsonCall;
 import turtlelab.node.http.gateway.websocket.JsonResponseWriter;
 import turtlelab.node.http.gateway.websocket.WebSocketRoutes;
 import turtlelab.node.listener.http.BodyReader;
+import turtlelab.node.listener.http.ClientConnection;
 
 /**
  * The JSON gateway: the v3 gRPC calls over HTTP, under every prefix that etcd releases have used.
@@ -55,7 +51,7 @@ public final class JsonGateway {
     /**
      * Creates the gateway.
      *
-     * @param timeout the response timeout; longer than the replica's own deadline
+     * @param timeout the time for a response that does not wait for memory; longer than the replica's own deadline
      * @param methods all HTTP methods
      */
     public JsonGateway(V3Api api, RequestLimits limits, Duration timeout, List<HandlerType> methods) {
@@ -136,7 +132,7 @@ public final class JsonGateway {
             try {
                 var request = new RequestStream<>(body, call.method()).next();
                 if (request.isPresent()) {
-                    respond(responses, await(call, request.get(), headers, OptionalLong.empty()));
+                    respond(call, request.get(), headers, responses);
                 }
             } catch (BadJsonException e) {
                 fail(responses, Status.Code.INVALID_ARGUMENT, String.valueOf(e.getMessage()));
@@ -144,23 +140,22 @@ public final class JsonGateway {
         };
     }
 
-    private static <A extends Message> void respond(JsonResponseWriter responses, RpcResult<A> rpcResult)
+    private <Q extends Message, A extends Message> void respond(
+            Rpc<Q, A> rpc, Q request, Map<String, String> headers, JsonResponseWriter responses)
             throws IOException, InterruptedException {
-        switch (rpcResult) {
-            case RpcResult.Ok<A>(var message, var reservation) -> {
-                try (reservation) {
-                    var parts = reservation.parts();
+        try (var call = new UnaryCall(
+                api.responses(), 0, timeout, responses.connection(), () -> responses.isDisconnected(true))) {
+            switch (call.invoke(rpc, request, headers, OptionalLong.empty())) {
+                case RpcResult.Ok<A>(var message) -> {
+                    var parts = call.parts();
                     if (parts.isPresent()) {
                         JsonResponse.write((RangeResponse) message, parts.get(), responses);
-                    } else if (tryReserveForText(message, reservation)) {
-                        responses.write(JsonResponse.of(message));
                     } else {
-                        var full = ResponseLimitLog.note("a JSON response", EtcdError.ANSWER_TOO_LARGE);
-                        fail(responses, full.code(), full.text());
+                        responses.write(JsonResponse.of(message));
                     }
                 }
+                case RpcResult.Failed<A>(var error) -> fail(responses, error.code(), error.text());
             }
-            case RpcResult.Failed<A>(var error) -> fail(responses, error.code(), error.text());
         }
     }
 
@@ -169,18 +164,26 @@ public final class JsonGateway {
         responses.fail(JsonResponse.httpStatus(code), JsonResponse.error(code, text));
     }
 
-    private <Q extends Message, A extends Message> void serve(Context request, Rpc<Q, A> call)
+    private <Q extends Message, A extends Message> void serve(Context request, Rpc<Q, A> rpc)
             throws IOException, InterruptedException {
-        var result = readAndInvoke(request, call);
-        BodyReader.release(request);
-        if (result.isPresent()) {
-            respond(request, result.get());
+        var connection = ClientConnection.of(request.req());
+        try (var call = new UnaryCall(
+                api.responses(), ResponseMemoryPool.HTTP_CALL_BYTES, timeout, connection, connection::isDisconnected)) {
+            var result = readAndInvoke(request, rpc, call);
+            BodyReader.release(request);
+            if (result.isEmpty()) {
+                return;
+            }
+            switch (result.get()) {
+                case RpcResult.Ok<A>(var message) -> writeResponse(request, message, call.parts());
+                case RpcResult.Failed<A>(var error) -> fail(request, error.code(), error.text());
+            }
         }
     }
 
     /** Returns nothing after it has refused the request. The body does not outlive this method. */
-    private <Q extends Message, A extends Message> Optional<RpcResult<A>> readAndInvoke(Context request, Rpc<Q, A> call)
-            throws IOException, InterruptedException {
+    private <Q extends Message, A extends Message> Optional<RpcResult<A>> readAndInvoke(
+            Context request, Rpc<Q, A> rpc, UnaryCall call) throws IOException, InterruptedException {
         int maxBytes = 2 * limits.maxMessageBytes();
         byte[] body = BodyReader.read(request, maxBytes + 1);
         if (body.length > maxBytes) {
@@ -189,9 +192,9 @@ public final class JsonGateway {
         }
         try {
             var limit = GrpcTimeout.nanos(request.header(GrpcTimeout.HEADER));
-            var message = JsonRequest.read(body, call.method());
+            var message = JsonRequest.read(body, rpc.method());
             if (message.getSerializedSize() <= limits.maxMessageBytes()) {
-                return Optional.of(await(call, message, request.headerMap(), limit));
+                return Optional.of(call.invoke(rpc, message, request.headerMap(), limit));
             }
             tooLarge(request, message.getSerializedSize());
         } catch (BadJsonException e) {
@@ -200,53 +203,9 @@ public final class JsonGateway {
         return Optional.empty();
     }
 
-    /**
-     * Invokes the call and waits for its reply.
-     *
-     * @param limit the client's timeout in nanoseconds, capped at the gateway's
-     */
-    private <Q extends Message, A extends Message> RpcResult<A> await(
-            Rpc<Q, A> call, Q message, Map<String, String> headers, OptionalLong limit) throws InterruptedException {
-        long nanos = Math.min(limit.orElse(Long.MAX_VALUE), timeout.toNanos());
-        if (nanos < GrpcTimeout.MIN_NANOS) {
-            return RpcResult.failed(EtcdError.DEADLINE_EXCEEDED);
-        }
-        var stats = RequestStats.begin(call, message);
-        var response = call.invoke(message, GrpcHeaders.of(headers));
-        try {
-            var result = response.get(nanos, TimeUnit.NANOSECONDS);
-            stats.end(result);
-            return result;
-        } catch (TimeoutException _) {
-            stats.cancel();
-            var _ = response.thenAccept(JsonGateway::drop);
-            return RpcResult.failed(nanos < timeout.toNanos() ? EtcdError.DEADLINE_EXCEEDED : EtcdError.TIMED_OUT);
-        } catch (ExecutionException e) {
-            throw new IllegalStateException("a call's future never fails", e);
-        }
-    }
-
-    private static <A extends Message> void respond(Context request, RpcResult<A> rpcResult) throws IOException {
-        switch (rpcResult) {
-            case RpcResult.Ok<A>(var message, var reservation) -> {
-                try (reservation) {
-                    writeResponse(request, message, reservation);
-                }
-            }
-            case RpcResult.Failed<A>(var error) -> fail(request, error.code(), error.text());
-        }
-    }
-
-    private static void writeResponse(Context request, Message message, MemoryReservation reservation)
-            throws IOException {
-        if (!tryReserveForText(message, reservation)) {
-            var full = ResponseLimitLog.note("a JSON response", EtcdError.ANSWER_TOO_LARGE);
-            fail(request, full.code(), full.text());
-            return;
-        }
+    private static void writeResponse(Context request, Message message, Optional<RangeParts> parts) throws IOException {
         var text = JsonResponse.encode(List.of(message));
         request.header("Grpc-Metadata-Content-Type", "application/grpc").contentType("application/json");
-        var parts = reservation.parts();
         if (parts.isPresent()) {
             JsonResponse.write(
                     (RangeResponse) message, parts.get(), request.res().getOutputStream());
@@ -255,17 +214,6 @@ public final class JsonGateway {
         } else {
             request.res().setContentLength(text.size());
             text.writeTo(request.res().getOutputStream()); // Keeps the reservation until written.
-        }
-    }
-
-    /** The JSON text is a third longer than the message, and its last buffer is partly empty. */
-    private static boolean tryReserveForText(Message message, MemoryReservation reservation) {
-        return reservation.tryReserve(2L * message.getSerializedSize());
-    }
-
-    private static <A> void drop(RpcResult<A> late) {
-        if (late instanceof RpcResult.Ok<A>(var _, var reservation)) {
-            reservation.close();
         }
     }
 

@@ -5,7 +5,6 @@ import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import java.io.IOException;
 import java.io.InputStream;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +18,7 @@ import turtlelab.node.grpc.stream.SendBudget;
 import turtlelab.node.grpc.stream.StreamListener;
 import turtlelab.node.grpc.stream.StreamingRpc;
 import turtlelab.node.http.gateway.websocket.JsonResponseWriter;
+import turtlelab.node.listener.http.ClientConnection;
 
 /**
  * A streaming call in JSON, independent of the transport. One virtual thread writes and another
@@ -26,9 +26,6 @@ import turtlelab.node.http.gateway.websocket.JsonResponseWriter;
  */
 final class JsonStreamCall<Q extends Message, A> {
     private static final Logger LOG = LoggerFactory.getLogger(JsonStreamCall.class);
-
-    /** How often an idle stream checks whether its client is still connected. */
-    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
     private final StreamingRpc<Q, A> rpc;
     private final SendBudget budget;
@@ -131,7 +128,7 @@ final class JsonStreamCall<Q extends Message, A> {
 
     /** Writes what comes next; false after the end. */
     private boolean writeNext(WriteContext<Q, A> context) throws IOException, InterruptedException {
-        return switch (context.queue.take(POLL_INTERVAL)) {
+        return switch (context.queue.take(ClientConnection.POLL_INTERVAL)) {
             case ResponseQueue.Next.Response<A>(var response, var amount) -> {
                 var message = rpc.toMessage().apply(response);
                 context.responses.write(isUnary ? JsonResponse.of(message) : JsonResponse.line(message));

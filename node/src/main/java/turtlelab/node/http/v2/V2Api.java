@@ -4,9 +4,9 @@ import io.javalin.config.RoutesConfig;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import turtlelab.node.auth.PasswordHasher;
 import turtlelab.node.auth.V2Authorizer;
-import turtlelab.node.base.HeapShares;
 import turtlelab.node.base.TimeSource;
 import turtlelab.node.consensus.StateMachine.RoleChange;
+import turtlelab.node.grpc.ResponseMemoryPool;
 import turtlelab.node.http.RouteModule;
 import turtlelab.node.http.metrics.MetricsEndpoint;
 import turtlelab.node.http.v2.auth.AuthRoutes;
@@ -40,18 +40,18 @@ public final class V2Api implements RouteModule, AutoCloseable {
     private final RequestCounts requests;
 
     /** The dependencies other than the replica. */
-    public record Dependencies(TimeSource time, PasswordHasher passwordHasher, AppendTraffic traffic) {}
+    public record Dependencies(TimeSource time, PasswordHasher passwordHasher, AppendTraffic traffic, ResponseMemoryPool responses) {}
 
     public V2Api(Replica replica, MemberService members, Dependencies dependencies) {
         var time = dependencies.time();
         this.replica = replica;
-        var responses = new V2ResponseBudget(HeapShares.V2_RESPONSES);
+        var responses = new V2ResponseBudget(dependencies.responses());
         this.watchService = new V2WatchService(replica, time, responses);
         var guard = new V2Authorizer(() -> replica.state().v2Auth(), dependencies.passwordHasher());
         this.auth = new AuthRoutes(replica, guard, dependencies.passwordHasher());
         this.noLeader = new NoLeaderFilter(replica);
         this.corruption = new V2CorruptionFilter(replica);
-        var service = new KeysService(replica, time, guard, reads);
+        var service = new KeysService(replica, time, guard, reads, responses);
         this.requests = service.requests();
         this.keys = new KeysRoutes(replica, time, service, watchService, responses);
         this.members = new MembersRoutes(replica, members, guard);

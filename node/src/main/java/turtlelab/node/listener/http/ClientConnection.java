@@ -3,8 +3,13 @@ package turtlelab.node.listener.http;
 import jakarta.servlet.http.HttpServletRequest;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.eclipse.jetty.ee10.servlet.ServletContextRequest;
 import org.eclipse.jetty.io.EndPoint;
+import org.eclipse.jetty.io.EofException;
 import org.eclipse.jetty.server.Request;
 import turtlelab.node.tls.TlsConnection;
 
@@ -13,6 +18,9 @@ import turtlelab.node.tls.TlsConnection;
  * write, which may be hours away; this class can poll for it.
  */
 public final class ClientConnection {
+    /** How often a waiting request checks whether its client is still connected. */
+    public static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+
     private final EndPoint endPoint;
     private final long idleMillis;
 
@@ -39,15 +47,19 @@ public final class ClientConnection {
 
     /** Sets a shorter idle timeout, which counts from now. */
     public void shortenIdleTimeout(Duration timeout) {
+        setIdleTimeout(timeout.toMillis());
+    }
+
+    /** Restores the idle timeout, which counts from now. */
+    public void restoreIdleTimeout() {
+        setIdleTimeout(idleMillis);
+    }
+
+    private void setIdleTimeout(long millis) {
         if (endPoint instanceof HandoffConnector.PrefixEndPoint prefixed) {
             prefixed.notIdle();
         }
-        endPoint.setIdleTimeout(timeout.toMillis());
-    }
-
-    /** Restores the idle timeout for the next request. */
-    public void restoreIdleTimeout() {
-        endPoint.setIdleTimeout(idleMillis);
+        endPoint.setIdleTimeout(millis);
     }
 
     /**
@@ -56,6 +68,28 @@ public final class ClientConnection {
      */
     public boolean isDisconnected() {
         return endPoint instanceof HandoffConnector.PrefixEndPoint prefixed && prefixed.isDisconnected();
+    }
+
+    /** Waits for a future that never fails, during which the client is not idle. Throws if the client disconnects. */
+    public void awaitWhileConnected(CompletableFuture<?> future) throws EofException, InterruptedException {
+        while (!isDoneWithin(future, POLL_INTERVAL.toNanos())) {
+            if (isDisconnected()) {
+                throw new EofException();
+            }
+            restoreIdleTimeout();
+        }
+    }
+
+    /** Waits for a future that never fails, until the next poll of a connection is due. */
+    public static boolean isDoneWithin(CompletableFuture<?> future, long nanos) throws InterruptedException {
+        try {
+            future.get(nanos, TimeUnit.NANOSECONDS);
+            return true;
+        } catch (TimeoutException _) {
+            return false;
+        } catch (ExecutionException e) {
+            throw new IllegalStateException("this future never fails", e);
+        }
     }
 
     public boolean isSecure() {

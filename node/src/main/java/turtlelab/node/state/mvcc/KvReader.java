@@ -64,12 +64,14 @@ final class KvReader {
         return bytesLeft > 0;
     }
 
-    /** The rejection, if the response did not fit. */
-    Optional<Rejection> overflow() {
-        if (bytesLeft >= 0) {
-            return Optional.empty();
-        }
-        return Optional.of(overBudget ? Rejection.ANSWERS_CROWDED : Rejection.ANSWER_TOO_LARGE);
+    /** Whether the response has exceeded its own limit or the shared budget. */
+    boolean hasOverflowed() {
+        return bytesLeft < 0;
+    }
+
+    /** Whether the shared budget has refused memory, so that the response may fit later. */
+    boolean isOverBudget() {
+        return overBudget;
     }
 
     /** Reserves space in the response; false if none is left. */
@@ -108,7 +110,12 @@ final class KvReader {
      * @throws TooLargeException if it does not fit into the response
      */
     KvResult.Ranged range(Operation.Range requested, Window window) {
-        var selection = select(requested, window, bytesLeft / OVERHEAD + 1);
+        return range(requested, window, PackedRevision.lastOf(window.revision));
+    }
+
+    /** Reads a range as a transaction saw it when the newest version had this packed revision. */
+    KvResult.Ranged range(Operation.Range requested, Window window, long newest) {
+        var selection = select(requested, window, newest, bytesLeft / OVERHEAD + 1);
         return selection.result(load(selection.positions, requested.options()));
     }
 
@@ -129,7 +136,7 @@ final class KvReader {
                             ? new KvResult.TxnDone(succeeded, responses, window.revision())
                             : result);
         } catch (TooLargeException _) {
-            return new KvResponse.Refused(overflow().orElseThrow());
+            return new KvResponse.Refused(Rejection.ANSWER_TOO_LARGE);
         }
     }
 
@@ -142,10 +149,10 @@ final class KvReader {
         }
         LongFunction<Bytes> versions = position -> pin.loadStored(position, !options.keysOnly());
         try {
-            var selection = select(range, window, Long.MAX_VALUE);
+            var selection = select(range, window, PackedRevision.lastOf(window.revision), Long.MAX_VALUE);
             var positions = selection.positions;
             if (!budget.tryReserve((long) Long.BYTES * positions.length)) {
-                return new RangeScan.Refused(Rejection.ANSWERS_CROWDED);
+                return new RangeScan.Refused(Rejection.ANSWER_TOO_LARGE);
             }
             long batchBytes = reserveBatch(positions.length);
             return new RangeScan.Open(
@@ -169,18 +176,18 @@ final class KvReader {
         }
     }
 
-    private Selection select(Operation.Range range, Window window, long maxKeys) {
+    private Selection select(Operation.Range range, Window window, long newest, long maxKeys) {
         var options = range.options();
-        var revision = options.revision() > 0 ? options.revision() : window.revision;
+        long last = options.revision() > 0 ? PackedRevision.lastOf(options.revision()) : newest;
         if (options.countOnly() || !RangeSelector.isNeededFor(options)) {
             var limit = options.limit() <= 0 ? maxKeys : Math.min(options.limit(), maxKeys);
             var matches = new Matches(options.countOnly() ? 0 : limit);
-            walk(range.range(), revision, matches);
+            walk(range.range(), last, matches);
             return new Selection(
                     matches.positions(), matches.total, !options.countOnly() && matches.total > limit, window);
         }
         var selector = new RangeSelector(options, this::load, bytesLeft);
-        walk(range.range(), revision, selector);
+        walk(range.range(), last, selector);
         if (!selector.mayFit()) {
             bytesLeft = -1;
             throw new TooLargeException();
@@ -215,7 +222,7 @@ final class KvReader {
     private boolean holds(Compare compare, Window window) {
         counter.range();
         var matches = new Matches(Long.MAX_VALUE);
-        walk(compare.range(), window.revision, matches);
+        walk(compare.range(), PackedRevision.lastOf(window.revision), matches);
         if (matches.total == 0) {
             return !(compare.operand() instanceof Compare.Operand.Value) && holds(compare, Missing.KEY);
         }
@@ -244,21 +251,22 @@ final class KvReader {
         void visit(KeyHistory history, long position);
     }
 
-    private void walk(KeyRange range, long revision, KeyVisitor visitor) {
+    /** Visits the keys that are live after the version with the packed revision {@code last}. */
+    private void walk(KeyRange range, long last, KeyVisitor visitor) {
         if (range.isSingle()) {
             var history = index.get(range.key());
             if (history != null) {
-                visitIfLive(history, revision, visitor);
+                visitIfLive(history, last, visitor);
             }
             return;
         }
         for (var cursor = index.in(range); cursor.next(); ) {
-            visitIfLive(cursor.history(), revision, visitor);
+            visitIfLive(cursor.history(), last, visitor);
         }
     }
 
-    private static void visitIfLive(KeyHistory history, long revision, KeyVisitor visitor) {
-        var position = history.at(revision);
+    private static void visitIfLive(KeyHistory history, long last, KeyVisitor visitor) {
+        var position = history.upTo(last);
         if (position != KeyHistory.NONE && !PackedRevision.isDeletion(position)) {
             visitor.visit(history, position);
         }

@@ -6,5 +6,8 @@ import turtlelab.node.state.Rejection;
 public sealed interface KvResponse {
     record Success(KvResult result) implements KvResponse {}
 
+    /** A write whose response got no memory. {@link KvView#responseTo} reads it later. */
+    record Deferred(AppliedWrite write) implements KvResponse {}
+
     record Refused(Rejection rejection) implements KvResponse {}
 }

@@ -376,6 +376,11 @@ public final class KvStore {
             return respond(txn, budget);
         }
 
+        @Override
+        public KvResponse responseTo(AppliedWrite write, ResponseBudget budget) {
+            return read(window -> write.readResponse(new KvReader(sources, limits.maxResponseBytes, budget), window));
+        }
+
         private KvResponse respond(Operation operation, ResponseBudget budget) {
             var invalid = OperationValidator.rejection(operation, Integer.MAX_VALUE);
             if (invalid.isPresent()) {

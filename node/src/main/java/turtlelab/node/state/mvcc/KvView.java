@@ -60,7 +60,7 @@ public interface KvView {
         return range(range, ResponseBudget.UNLIMITED);
     }
 
-    /** As {@link #range(Operation.Range)}, or ANSWERS_CROWDED. */
+    /** As {@link #range(Operation.Range)}, or ANSWER_TOO_LARGE if the budget refuses memory. */
     KvResponse range(Operation.Range range, ResponseBudget budget);
 
     /**
@@ -89,8 +89,11 @@ public interface KvView {
         return readOnlyTxn(txn, ResponseBudget.UNLIMITED);
     }
 
-    /** As {@link #readOnlyTxn(Operation.Txn)}, or ANSWERS_CROWDED. */
+    /** As {@link #readOnlyTxn(Operation.Txn)}, or ANSWER_TOO_LARGE if the budget refuses memory. */
     KvResponse readOnlyTxn(Operation.Txn txn, ResponseBudget budget);
+
+    /** Reads the response to a published write from the history; a refusal is COMPACTED or ANSWER_TOO_LARGE. */
+    KvResponse responseTo(AppliedWrite write, ResponseBudget budget);
 
     /**
      * A change of a key; a deletion has only key and mod revision.

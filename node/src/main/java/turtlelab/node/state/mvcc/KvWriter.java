@@ -55,9 +55,12 @@ final class KvWriter {
             counter.endStep();
         }
         var result = withRevision(perform(plan).getFirst());
-        return reader.overflow()
-                .<KvResponse>map(KvResponse.Refused::new)
-                .orElseGet(() -> new KvResponse.Success(result));
+        if (reader.isOverBudget()) {
+            return new KvResponse.Deferred(new AppliedWrite(plan, before.revision()));
+        }
+        return reader.hasOverflowed()
+                ? new KvResponse.Refused(Rejection.ANSWER_TOO_LARGE)
+                : new KvResponse.Success(result);
     }
 
     /** A nested transaction's result has no revision; the outermost has the store's. */

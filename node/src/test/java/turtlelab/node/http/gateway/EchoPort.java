@@ -8,12 +8,15 @@ import java.time.Duration;
 import java.util.List;
 import turtlelab.common.base.TestTimeouts;
 import turtlelab.node.base.Closer;
+import turtlelab.node.base.HeapShares;
 import turtlelab.node.base.TimeSource;
 import turtlelab.node.grpc.KeepalivePolicy;
 import turtlelab.node.grpc.RequestLimits;
+import turtlelab.node.grpc.ResponseMemoryPool;
 import turtlelab.node.grpc.V3Api;
 import turtlelab.node.grpc.admission.AdmissionConfig;
 import turtlelab.node.grpc.server.RpcServer;
+import turtlelab.node.grpc.stream.SendBudget;
 import turtlelab.node.listener.ConnectionMux;
 import turtlelab.node.listener.ListenAddresses;
 import turtlelab.node.listener.PortConfig;
@@ -33,7 +36,8 @@ final class EchoPort implements AutoCloseable {
 
     EchoPort() throws Exception {
         try (var opening = new Closer()) {
-            var api = new V3Api(List.of(), List.of(echo.rpc()));
+            var responses = new ResponseMemoryPool(RequestLimits.STANDARD);
+            var api = new V3Api(List.of(), List.of(echo.rpc()), new SendBudget(HeapShares.SEND_BUFFERS), responses);
             var limits = RequestLimits.STANDARD;
             var rpc = opening.add(RpcServer.start(
                     api, echo.replica, AdmissionConfig.of(limits, new ThrowingHandler()), KeepalivePolicy.STANDARD));

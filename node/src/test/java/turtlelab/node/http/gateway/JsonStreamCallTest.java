@@ -10,6 +10,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import turtlelab.node.grpc.stream.SendBudget;
 import turtlelab.node.http.gateway.websocket.JsonResponseWriter;
+import turtlelab.node.listener.http.ClientConnection;
 
 class JsonStreamCallTest implements JsonResponseWriter {
     private final List<String> calls = new ArrayList<>();
@@ -50,6 +51,11 @@ class JsonStreamCallTest implements JsonResponseWriter {
     @Override
     public void fail(int httpStatus, String json) {
         calls.add(json);
+    }
+
+    @Override
+    public ClientConnection connection() {
+        throw new AssertionError("a stream leaves the idle timeout to its transport");
     }
 
     @Override

@@ -10,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import turtlelab.node.auth.PasswordHasher;
 import turtlelab.node.base.TimeSource;
 import turtlelab.node.grpc.RequestLimits;
+import turtlelab.node.grpc.ResponseMemoryPool;
 import turtlelab.node.http.ClientPort;
 import turtlelab.node.http.ClientServices;
 import turtlelab.node.lease.StandaloneLessor;
@@ -33,6 +34,10 @@ final class V2Port<R extends Replica> implements AutoCloseable {
 
     /** Creates a port whose v2 API computes expirations with this clock. */
     V2Port(R replica, TimeSource time) throws Exception {
+        this(replica, time, new ResponseMemoryPool(RequestLimits.STANDARD));
+    }
+
+    V2Port(R replica, TimeSource time, ResponseMemoryPool responses) throws Exception {
         this.replica = replica;
         var dependencies = new ReplicatedMembers.Dependencies(
                 _ -> Optional.empty(),
@@ -46,14 +51,16 @@ final class V2Port<R extends Replica> implements AutoCloseable {
                 new V2Api.Dependencies(
                         time,
                         new PasswordHasher(new SecureRandom(), 4),
-                        new AppendTraffic(TimeSource.SYSTEM, Duration.ofMillis(100))));
+                        new AppendTraffic(TimeSource.SYSTEM, Duration.ofMillis(100)),
+                        responses));
         port = ClientPort.open(
                 new ClientPort.Settings(
                         List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)),
                         RequestLimits.STANDARD,
                         "test",
                         Duration.ofSeconds(1)),
-                new ClientServices(replica, members, StandaloneLessor.of(replica), watchHub, new ThrowingHandler()),
+                new ClientServices(
+                        replica, members, StandaloneLessor.of(replica), watchHub, responses, new ThrowingHandler()),
                 v2,
                 TimeSource.SYSTEM);
     }

@@ -9,6 +9,7 @@ import java.util.Random;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import turtlelab.node.base.Bytes;
+import turtlelab.node.state.ResponseBudget;
 import turtlelab.node.state.mvcc.index.KeyAllocator;
 import turtlelab.node.storage.SnapshotMetadata;
 import turtlelab.node.storage.Storage;
@@ -49,6 +50,33 @@ class KvModelTest {
             assertThat(store.view().compactedRevision()).isEqualTo(model.compacted());
         }
         assertThat(model.revision()).isGreaterThan(REQUESTS / 4);
+    }
+
+    /** Each response is read only after the next write, which must not show in it. */
+    @ParameterizedTest(name = "seed {0}")
+    @ValueSource(longs = {1, 2, 3, 4})
+    void aResponseThatIsReadFromTheHistoryEqualsThatOfTheModel(long seed) {
+        var random = new Random(seed);
+        var store = open(Storage.inMemory());
+        var model = new KvModel();
+        int deferred = 0;
+        for (int i = 0; i < REQUESTS; i++) {
+            var operation = operation(random, model.revision(), true);
+            if (OperationValidator.rejection(operation, 128).isPresent()) {
+                continue;
+            }
+            var expected = model.apply(operation);
+            var response = store.apply(operation, bytes -> bytes < 0);
+            var next = new Operation.Put(key(random), key(random), 0, false, false, false);
+            assertThat(store.apply(next)).isEqualTo(model.apply(next));
+            store.publish();
+            if (response instanceof KvResponse.Deferred(var write)) {
+                deferred++;
+                response = store.view().responseTo(write, ResponseBudget.UNLIMITED);
+            }
+            assertThat(response).as("seed %d, request %d", seed, i).isEqualTo(expected);
+        }
+        assertThat(deferred).isGreaterThan(REQUESTS / 8);
     }
 
     private static Operation operation(Random random, long revision, boolean mayNest) {

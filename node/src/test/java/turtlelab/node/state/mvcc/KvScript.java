@@ -86,6 +86,7 @@ final class KvScript {
     private String response(Operation operation) {
         var response = operation instanceof Operation.Range range ? store.view().range(range) : store.apply(operation);
         return switch (response) {
+            case KvResponse.Deferred _ -> throw new AssertionError("a script has unlimited memory");
             case KvResponse.Refused(var rejection) -> rejection.toString();
             case KvResponse.Success(var result) -> render(result, "");
         };

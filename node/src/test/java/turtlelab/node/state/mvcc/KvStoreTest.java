@@ -220,6 +220,7 @@ class KvStoreTest {
                 case KvResponse.Success(KvResult.Ranged(var found, var _, var _, var _)) ->
                     assertThat(found).hasSize(50);
                 case KvResponse.Success _ -> throw new AssertionError("not a range");
+                case KvResponse.Deferred _ -> throw new AssertionError("only a write is deferred");
                 case KvResponse.Refused(var rejection) -> assertThat(rejection).isEqualTo(Rejection.COMPACTED);
             }
             reads++;
@@ -237,6 +238,7 @@ class KvStoreTest {
             case KvResponse.Success(KvResult.Ranged ranged) -> ranged;
             case KvResponse.Success other -> throw new AssertionError(other);
             case KvResponse.Refused refused -> throw new AssertionError(refused);
+            case KvResponse.Deferred deferred -> throw new AssertionError(deferred);
         };
     }
 

@@ -1,6 +1,7 @@
 package turtlelab.node.http.gateway.websocket;
 
 import java.io.IOException;
+import turtlelab.node.listener.http.ClientConnection;
 
 /** A destination for the JSON responses of a call. Used only by the call's writer thread. */
 public interface JsonResponseWriter {
@@ -13,6 +14,9 @@ public interface JsonResponseWriter {
 
     /** Lifts any idle timeout, because the call has its first request and may now wait for hours. */
     default void keepOpen() {}
+
+    /** The connection, for its idle timeout. Only {@link #isDisconnected} may poll it. */
+    ClientConnection connection();
 
     /** Writes an error as the last response. */
     void fail(int httpStatus, String json) throws IOException, InterruptedException;

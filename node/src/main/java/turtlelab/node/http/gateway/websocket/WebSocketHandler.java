@@ -13,6 +13,7 @@ import org.eclipse.jetty.websocket.api.StatusCode;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import turtlelab.node.listener.http.ClientConnection;
 
 /**
  * A handler of one call over a WebSocket. Incoming messages form the body, each response is one
@@ -24,10 +25,12 @@ public final class WebSocketHandler implements Session.Listener, JsonResponseWri
 
     private final Map<String, String> headers;
     private final JsonCall call;
+    private final ClientConnection connection;
     private final WebSocketInput body = new WebSocketInput(this::demand);
     private volatile @Nullable Session session;
 
-    WebSocketHandler(Map<String, String> headers, JsonCall call) {
+    WebSocketHandler(Map<String, String> headers, JsonCall call, ClientConnection connection) {
+        this.connection = connection;
         this.headers = headers;
         this.call = call;
     }
@@ -123,6 +126,11 @@ public final class WebSocketHandler implements Session.Listener, JsonResponseWri
         } catch (ExecutionException e) {
             throw new IOException(e);
         }
+    }
+
+    @Override
+    public ClientConnection connection() {
+        return connection;
     }
 
     @Override

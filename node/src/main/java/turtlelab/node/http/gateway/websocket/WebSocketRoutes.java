@@ -10,6 +10,7 @@ import org.eclipse.jetty.ee10.websocket.server.JettyServerUpgradeRequest;
 import org.eclipse.jetty.ee10.websocket.server.JettyServerUpgradeResponse;
 import org.eclipse.jetty.ee10.websocket.server.JettyWebSocketServerContainer;
 import org.eclipse.jetty.ee10.websocket.server.config.JettyWebSocketServletContainerInitializer;
+import turtlelab.node.listener.http.ClientConnection;
 
 /** The WebSocket routes of all gateway calls, for clients such as browsers. */
 public final class WebSocketRoutes {
@@ -53,7 +54,7 @@ public final class WebSocketRoutes {
         if (!protocols.isEmpty()) {
             response.setAcceptedSubProtocol(protocols.getFirst());
         }
-        return new WebSocketHandler(headers(request), call);
+        return new WebSocketHandler(headers(request), call, ClientConnection.of(request.getHttpServletRequest()));
     }
 
     private static Map<String, String> headers(JettyServerUpgradeRequest request) {

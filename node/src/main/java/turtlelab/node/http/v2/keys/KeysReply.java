@@ -3,6 +3,8 @@ package turtlelab.node.http.v2.keys;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
 import turtlelab.node.grpc.EtcdError;
 import turtlelab.node.http.v2.wire.V2EventJson;
 import turtlelab.node.http.v2.wire.V2Replies;
@@ -11,8 +13,15 @@ import turtlelab.node.state.v2.V2Action;
 import turtlelab.node.state.v2.V2Code;
 import turtlelab.node.state.v2.V2Result;
 
-/** The response to a keys request: status, etcd's headers and body. */
-public record KeysReply(int status, Map<String, String> headers, Body body) {
+/**
+ * The response to a keys request: status, etcd's headers and body.
+ *
+ * @param reread repeats the read that gave this reply, on the tree as it is then
+ */
+public record KeysReply(int status, Map<String, String> headers, Body body, Optional<Supplier<KeysReply>> reread) {
+    private KeysReply(int status, Map<String, String> headers, Body body) {
+        this(status, headers, body, Optional.empty());
+    }
 
     /** The JSON of a response. */
     public sealed interface Body {
@@ -47,11 +56,18 @@ public record KeysReply(int status, Map<String, String> headers, Body body) {
         return error(replica, new V2Result.Error(code, cause, 0));
     }
 
-    /** The response in place of one that gets no memory. Clients repeat a request after 500, so a write gets 400. */
-    static KeysReply crowded(Replica replica, V2Action action) {
-        return action == V2Action.GET
-                ? failed(replica, EtcdError.READS_CROWDED.text())
-                : refused(replica, V2Code.INVALID_FORM, EtcdError.ANSWERS_CROWDED.text());
+    /** The response for a request that has changed nothing, and that would exceed the limit on open streams. */
+    static KeysReply tooManyWaiting(Replica replica) {
+        return failed(replica, EtcdError.TOO_MANY_STREAMS.text());
+    }
+
+    KeysReply withReread(Supplier<KeysReply> read) {
+        return new KeysReply(status, headers, body, Optional.of(read));
+    }
+
+    /** Whether the body holds the keys and values of an applied write. */
+    boolean reportsChange() {
+        return body instanceof Body.OfEvent(var event, var _) && event.action() != V2Action.GET;
     }
 
     /** The response for a Raft failure. */

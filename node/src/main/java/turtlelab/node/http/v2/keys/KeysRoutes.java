@@ -1,11 +1,8 @@
 package turtlelab.node.http.v2.keys;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import java.io.IOException;
-import org.eclipse.jetty.ee10.servlet.HttpOutput;
 import turtlelab.node.base.TimeSource;
 import turtlelab.node.http.v2.keys.KeysService.Response;
 import turtlelab.node.http.v2.watch.V2WatchService;
@@ -15,12 +12,9 @@ import turtlelab.node.http.v2.wire.GoForm;
 import turtlelab.node.http.v2.wire.HttpResource;
 import turtlelab.node.http.v2.wire.ReplicaFutures;
 import turtlelab.node.http.v2.wire.V2Callers;
-import turtlelab.node.http.v2.wire.V2EventWriter;
 import turtlelab.node.http.v2.wire.V2ResponseBudget;
 import turtlelab.node.listener.http.BodyReader;
-import turtlelab.node.listener.http.ClientConnection;
 import turtlelab.node.replica.Replica;
-import turtlelab.node.state.v2.V2Action;
 import turtlelab.node.state.v2.V2WatchFilter;
 import turtlelab.node.state.v2.V2WatchResult;
 
@@ -55,12 +49,20 @@ public final class KeysRoutes {
     }
 
     private void handle(Context ctx) throws IOException, InterruptedException {
+        try (var sender = new ReplySender(ctx, replica, responses)) {
+            respond(ctx, sender);
+            sender.sendPostponed();
+        }
+    }
+
+    /** The reply does not outlive this method, unless the sender keeps it. */
+    private void respond(Context ctx, ReplySender sender) throws IOException, InterruptedException {
         var response = awaitResponse(ctx);
         BodyReader.release(ctx);
         if (response instanceof Response.Ready(var reply)) {
-            send(ctx, reply);
+            sender.send(reply);
         } else if (response instanceof Response.Events(var request)) {
-            watch(ctx, request);
+            watch(ctx, request, sender);
         }
     }
 
@@ -91,40 +93,16 @@ public final class KeysRoutes {
                 query == null ? "" : query));
     }
 
-    private void send(Context ctx, KeysReply reply) throws IOException {
-        reply.headers().forEach(ctx::header);
-        ctx.status(reply.status()).header("Content-Type", "application/json");
-        // Javalin's result() would copy the body through a new buffer of 32 KiB.
-        var output = (HttpOutput) ctx.res().getOutputStream();
-        switch (reply.body()) {
-            case KeysReply.Body.Text(var json) -> output.write(json.getBytes(UTF_8));
-            case KeysReply.Body.OfError(var error) -> {
-                try (var writer = new V2EventWriter(responses, ClientConnection.of(ctx.req()), output, error)) {
-                    writer.writeBody(time.now());
-                } catch (V2EventWriter.CrowdedException _) { // like a read, it has changed nothing and can be repeated
-                    send(ctx, KeysReply.crowded(replica, V2Action.GET));
-                }
-            }
-            case KeysReply.Body.OfEvent(var event, var now) -> {
-                try (var writer = new V2EventWriter(responses, ClientConnection.of(ctx.req()), output, event)) {
-                    writer.writeBody(now);
-                } catch (V2EventWriter.CrowdedException _) {
-                    send(ctx, KeysReply.crowded(replica, event.action()));
-                }
-            }
-        }
-    }
-
-    private void watch(Context ctx, KeysRequest request) throws IOException {
+    private void watch(Context ctx, KeysRequest request, ReplySender sender) throws IOException {
         var view = replica.state().v2();
         var flags = request.flags();
         var interest = new V2WatchFilter(request.path(), flags.recursive());
         var options = new V2Watcher.Options(interest, from(request, view.index()), flags.stream());
         if (view.next(interest, options.from()) instanceof V2WatchResult.Cleared(var error)) {
             var reply = KeysReply.result(replica, error, false, time.now());
-            send(ctx, service.requests().completed(ctx.req().getMethod(), reply));
+            sender.send(service.requests().completed(ctx.req().getMethod(), reply));
         } else if (watchService.isFull()) {
-            send(ctx, service.requests().completed(ctx.req().getMethod(), KeysReply.failed(replica, NO_MEMORY)));
+            sender.send(service.requests().completed(ctx.req().getMethod(), KeysReply.failed(replica, NO_MEMORY)));
         } else {
             watchService.start(ctx, view, options);
         }

@@ -8,6 +8,7 @@ import turtlelab.node.base.TimeSource;
 import turtlelab.node.grpc.EtcdError;
 import turtlelab.node.http.v2.wire.GoForm;
 import turtlelab.node.http.v2.wire.RaftFailures;
+import turtlelab.node.http.v2.wire.V2ResponseBudget;
 import turtlelab.node.replica.Outcome;
 import turtlelab.node.replica.Outcome.Reason;
 import turtlelab.node.replica.Replica;
@@ -16,6 +17,7 @@ import turtlelab.node.state.Command;
 import turtlelab.node.state.v2.V2Code;
 import turtlelab.node.state.v2.V2Command;
 import turtlelab.node.state.v2.V2Path;
+import turtlelab.node.state.v2.V2Result;
 
 /** The transport-independent implementation of {@code /v2/keys}. Thread-safe. */
 public final class KeysService {
@@ -23,9 +25,12 @@ public final class KeysService {
     private final TimeSource time;
     private final V2Authorizer guard;
     private final ReadCounts reads;
+    private final V2ResponseBudget responses;
     private final RequestCounts requests = new RequestCounts();
 
-    public KeysService(Replica replica, TimeSource time, V2Authorizer guard, ReadCounts reads) {
+    public KeysService(
+            Replica replica, TimeSource time, V2Authorizer guard, ReadCounts reads, V2ResponseBudget responses) {
+        this.responses = responses;
         this.replica = replica;
         this.time = time;
         this.guard = guard;
@@ -125,13 +130,25 @@ public final class KeysService {
     }
 
     private KeysReply get(KeysRequest request) {
+        var result = lookUp(request);
+        reads.count(result, request.flags().recursive());
+        return replyTo(request, result);
+    }
+
+    private V2Result lookUp(KeysRequest request) {
         var flags = request.flags();
-        var result = replica.state().v2().get(request.path(), flags.recursive(), flags.sorted());
-        reads.count(result, flags.recursive());
-        return KeysReply.result(replica, result, false, time.now());
+        return replica.state().v2().get(request.path(), flags.recursive(), flags.sorted());
+    }
+
+    private KeysReply replyTo(KeysRequest read, V2Result result) {
+        return KeysReply.result(replica, result, false, time.now()).withReread(() -> replyTo(read, lookUp(read)));
     }
 
     private Response write(String method, KeysRequest request, V2Command command) {
+        boolean returnsValues = method.equals("DELETE") || !request.flags().noValueOnSuccess();
+        if (returnsValues && !responses.mayWait()) { // It cannot be refused once it is applied.
+            return new Response.Ready(requests.completed(method, KeysReply.tooManyWaiting(replica)));
+        }
         return new Response.Later(replica.execute(new Command.V2(command))
                 .thenApply(outcome -> () -> requests.completed(method, written(outcome, request))));
     }

@@ -3,6 +3,7 @@ package turtlelab.node.http.v2.watch;
 import io.javalin.http.Context;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import org.eclipse.jetty.ee10.servlet.HttpOutput;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,14 +23,14 @@ final class LongPoll implements V2Watcher.Client {
     private final ClientConnection connection;
     private final HttpOutput body;
     private final TimeSource time;
-    private final V2ResponseBudget responses;
+    private final V2ResponseBudget.Reservation memory;
     private final CompletableFuture<Void> end = new CompletableFuture<>();
 
     private LongPoll(ClientConnection connection, HttpOutput body, TimeSource time, V2ResponseBudget responses) {
         this.connection = connection;
         this.body = body;
         this.time = time;
-        this.responses = responses;
+        this.memory = responses.open();
     }
 
     /** Sends the headers, which {@code ctx} holds already. */
@@ -45,10 +46,10 @@ final class LongPoll implements V2Watcher.Client {
     @Override
     public V2Watcher.Delivery send(Event event) {
         connection.restoreIdleTimeout();
-        try (var writer = new V2EventWriter(responses, connection, body, event)) {
+        try (var writer = new V2EventWriter(memory, connection, body, event)) {
             writer.writeLine(time.now());
             return V2Watcher.Delivery.SENT;
-        } catch (V2EventWriter.CrowdedException _) {
+        } catch (V2EventWriter.NoMemoryException _) {
             return V2Watcher.Delivery.NO_MEMORY;
         } catch (IOException e) {
             LOG.debug("watch client disconnected", e);
@@ -59,7 +60,13 @@ final class LongPoll implements V2Watcher.Client {
     }
 
     @Override
+    public void runInTurn(Runnable retry, Executor threads) {
+        memory.runInTurn(retry, threads);
+    }
+
+    @Override
     public void end() {
+        memory.close();
         connection.restoreIdleTimeout();
         end.complete(null);
     }

@@ -146,6 +146,11 @@ public final class V2WatchHub implements V2Listener, AutoCloseable {
         }
 
         @Override
+        public void runInTurn(Runnable retry, Executor threads) {
+            client.runInTurn(retry, threads);
+        }
+
+        @Override
         public void end() {
             registry.remove(watcherKey);
             count.decrementAndGet();

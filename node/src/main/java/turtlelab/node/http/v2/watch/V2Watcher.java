@@ -1,9 +1,6 @@
 package turtlelab.node.http.v2.watch;
 
-import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import turtlelab.node.state.v2.V2Result.Event;
 import turtlelab.node.state.v2.V2View;
@@ -16,8 +13,6 @@ import turtlelab.node.state.v2.V2WatchResult;
  * history loses its stream, as in etcd.
  */
 public final class V2Watcher {
-    private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
-
     private final V2WatchFilter interest;
     private final boolean stream;
     private final Client client;
@@ -35,9 +30,12 @@ public final class V2Watcher {
         DISCONNECTED
     }
 
-    /** A receiver of events. Both methods may block on a slow client. */
+    /** A receiver of events. Sending and ending may block on a slow client. */
     interface Client {
         Delivery send(Event event);
+
+        /** Runs a retry when it is this client's turn for the memory that a delivery lacked. */
+        void runInTurn(Runnable retry, Executor threads);
 
         void end();
     }
@@ -107,11 +105,10 @@ public final class V2Watcher {
         }
     }
 
-    /** Reads an event from the history again after a delay, so that the wait holds neither it nor a thread. */
+    /** Reads an event from the history again in its turn, so that the wait holds neither it nor a thread. */
     private void retryLater(long index) {
         examined = index - 1;
-        CompletableFuture.delayedExecutor(RETRY_DELAY.toMillis(), TimeUnit.MILLISECONDS, threads)
-                .execute(this::send);
+        client.runInTurn(this::send, threads);
     }
 
     /** Ends the watch. Any thread may call it. */

@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -18,27 +17,25 @@ import turtlelab.node.state.v2.V2Result;
  * A writer of one v2 event, listing or error, in parts and at its client's pace. A large one needs memory from the
  * budget.
  */
-public final class V2EventWriter implements V2ResponseBudget.Response, AutoCloseable {
+public final class V2EventWriter implements AutoCloseable {
     /** A watcher that stops reading fills its socket with events of any size, so only tiny ones are not counted. */
     private static final int FREE_EVENT_CHARS = 1024;
 
-    /** How long a client may read nothing while others may be waiting for its memory. */
-    private static final Duration CROWDED_TIMEOUT = Duration.ofSeconds(10);
-
-    private final V2ResponseBudget budget;
+    private final V2ResponseBudget.Reservation memory;
     private final ClientConnection connection;
     private final HttpOutput output;
     private final V2Result result;
     private final TimeSlice slice = new TimeSlice();
     private boolean hasMemory;
 
-    /** Thrown if the budget is used up. Nothing has been written then. */
-    public static final class CrowdedException extends IOException {
+    /** Thrown if the response must wait for its turn. Nothing has been written then. */
+    public static final class NoMemoryException extends IOException {
         private static final long serialVersionUID = 1;
     }
 
-    public V2EventWriter(V2ResponseBudget budget, ClientConnection connection, HttpOutput output, V2Result result) {
-        this.budget = budget;
+    public V2EventWriter(
+            V2ResponseBudget.Reservation memory, ClientConnection connection, HttpOutput output, V2Result result) {
+        this.memory = memory;
         this.connection = connection;
         this.output = output;
         this.result = result;
@@ -88,23 +85,23 @@ public final class V2EventWriter implements V2ResponseBudget.Response, AutoClose
         output.write(ByteBuffer.wrap(text.getBytes(UTF_8)));
     }
 
-    private void acquireMemory() throws CrowdedException {
+    private void acquireMemory() throws NoMemoryException {
         if (hasMemory) {
-            budget.shortenTimeoutsIfHalfFull();
-        } else if (budget.tryAcquire(this)) {
-            hasMemory = true;
-        } else {
-            throw new CrowdedException();
+            return;
         }
+        if (!memory.tryAcquire(texts())) {
+            throw new NoMemoryException();
+        }
+        hasMemory = true;
+        memory.supervise(connection);
     }
 
-    @Override
-    public void shortenTimeout() {
-        connection.shortenIdleTimeout(CROWDED_TIMEOUT);
+    /** The length of the keys and values that the result keeps alive. */
+    public long keptBytes() {
+        return texts().stream().mapToLong(String::length).sum();
     }
 
-    @Override
-    public List<String> texts() {
+    private List<String> texts() {
         if (result instanceof V2Result.Error error) {
             return error.causeParts();
         }
@@ -120,7 +117,7 @@ public final class V2EventWriter implements V2ResponseBudget.Response, AutoClose
     @Override
     public void close() {
         if (hasMemory) {
-            budget.release(this);
+            memory.release(texts());
             connection.restoreIdleTimeout();
         }
     }

@@ -65,7 +65,11 @@ public final class KeyHistory {
 
     /** The newest version at or before a revision; {@link #NONE} when there is none. */
     public long at(long revision) {
-        var limit = PackedRevision.lastOf(revision);
+        return upTo(PackedRevision.lastOf(revision));
+    }
+
+    /** The newest version at or before a packed revision; {@link #NONE} when there is none. */
+    public long upTo(long limit) {
         if (newest <= limit) {
             return newest;
         }

@@ -2,78 +2,52 @@ package turtlelab.node.http.v2.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import turtlelab.node.grpc.RequestLimits;
+import turtlelab.node.grpc.ResponseMemoryPool;
 
 class V2ResponseBudgetTest {
     private static final int VALUE_BYTES = 1_000_000;
 
-    private static final class FakeResponse implements V2ResponseBudget.Response {
-        private final String value;
-        int shortenings;
-
-        FakeResponse(String value) {
-            this.value = value;
-        }
-
-        @Override
-        public List<String> texts() {
-            return List.of(value);
-        }
-
-        @Override
-        public void shortenTimeout() {
-            shortenings++;
-        }
-    }
+    private final ResponseMemoryPool pool = new ResponseMemoryPool(
+            new RequestLimits(128, 1, VALUE_BYTES + 2 * V2ResponseBudget.WRITER_BYTES, 1, Duration.ZERO));
+    private final V2ResponseBudget budget = new V2ResponseBudget(pool);
+    private final List<String> value = List.of("v".repeat(VALUE_BYTES));
+    private final List<String> otherValue = List.of("w".repeat(VALUE_BYTES));
 
     @Test
     void responsesThatShareAValueCountItOnce() {
-        var budget = new V2ResponseBudget(VALUE_BYTES + 2 * V2ResponseBudget.WRITER_BYTES);
-        var shared = "v".repeat(VALUE_BYTES);
-        var first = new FakeResponse(shared);
-        var second = new FakeResponse(shared);
-        var other = new FakeResponse("v".repeat(VALUE_BYTES));
-
-        assertThat(budget.tryAcquire(first)).isTrue();
-        assertThat(budget.tryAcquire(second)).isTrue();
-        budget.release(first);
-        assertThat(budget.tryAcquire(other)).isFalse();
-        budget.release(second);
-        assertThat(budget.tryAcquire(other)).isTrue();
-        budget.release(other);
+        var first = budget.open();
+        var second = budget.open();
+        var other = budget.open();
+        assertThat(first.tryAcquire(value)).isTrue();
+        assertThat(second.tryAcquire(value)).isTrue();
+        first.release(value);
+        assertThat(other.tryAcquire(otherValue)).isFalse();
+        second.release(value);
+        assertThat(other.tryAcquire(otherValue)).isTrue();
+        other.release(otherValue);
     }
 
     @Test
-    void halfOfTheBudgetShortensTheTimeoutsOfEarlierResponsesOnce() {
-        var budget = new V2ResponseBudget(3 * V2ResponseBudget.WRITER_BYTES);
-        var finished = new FakeResponse("");
-        var responses = List.of(new FakeResponse(""), new FakeResponse(""), new FakeResponse(""));
-        assertThat(budget.tryAcquire(finished)).isTrue();
-        budget.release(finished);
+    void neitherAnUnusedTurnNorAClosedReservationBlocksTheQueue() {
+        var holder = budget.open();
+        var idle = budget.open();
+        var closed = budget.open();
+        assertThat(holder.tryAcquire(value)).isTrue();
+        assertThat(idle.tryAcquire(otherValue)).isFalse();
+        assertThat(closed.tryAcquire(otherValue)).isFalse();
+        var turns = new ArrayList<String>();
+        idle.runInTurn(() -> turns.add("idle"), Runnable::run);
+        closed.close();
+        closed.runInTurn(() -> turns.add("closed"), Runnable::run);
+        assertThat(pool.waiterCount()).isOne();
 
-        assertThat(budget.tryAcquire(responses.get(0))).isTrue();
-        assertThat(responses.get(0).shortenings).isZero();
-        assertThat(budget.tryAcquire(responses.get(1))).isTrue();
-        assertThat(responses).extracting(it -> it.shortenings).containsExactly(1, 1, 0);
-        assertThat(budget.tryAcquire(responses.get(2))).isTrue();
-
-        assertThat(responses).extracting(it -> it.shortenings).containsExactly(1, 1, 1);
-        assertThat(finished.shortenings).isZero();
-        responses.forEach(budget::release);
-    }
-
-    @Test
-    void aRefusalShortensTheTimeoutsBelowHalfOfTheBudgetToo() {
-        var budget = new V2ResponseBudget(VALUE_BYTES);
-        var small = new FakeResponse("");
-        var large = new FakeResponse("v".repeat(VALUE_BYTES));
-
-        assertThat(budget.tryAcquire(small)).isTrue();
-        assertThat(budget.tryAcquire(large)).isFalse();
-
-        assertThat(small.shortenings).isOne();
-        assertThat(large.shortenings).isZero();
-        budget.release(small);
+        holder.release(value);
+        assertThat(turns).containsExactly("closed", "idle");
+        assertThat(pool.waiterCount()).isZero();
     }
 }
