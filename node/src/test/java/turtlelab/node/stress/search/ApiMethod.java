@@ -55,6 +55,10 @@ record ApiMethod(MethodDescriptor descriptor) {
             "RoleRevokePermission",
             "role/revoke");
 
+    static ApiMethod named(String name) {
+        return ALL.stream().filter(it -> it.name().equals(name)).findFirst().orElseThrow();
+    }
+
     /** Picks a method. Those with many options, and streams, have more ways to use memory and come more often. */
     static ApiMethod pick(Random random) {
         var weighted = new ArrayList<ApiMethod>();

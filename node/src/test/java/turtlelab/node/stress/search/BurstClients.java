@@ -23,6 +23,9 @@ abstract class BurstClients implements AutoCloseable {
     /** A slow client pauses once, after the first read of this size, which is more than a confirmation. */
     private static final int PAUSE_AFTER_BYTES = 500;
 
+    /** A node disconnects stalled clients a few at a time, so a thousand without a deadline would wait for an hour. */
+    private static final int STALLED_DEADLINE_SECONDS = 5;
+
     static final String DISCONNECTED = "the connection ended";
 
     final Burst burst;
@@ -63,6 +66,20 @@ abstract class BurstClients implements AutoCloseable {
                     seconds,
                     TimeUnit.SECONDS);
         }
+    }
+
+    /** Lets a client that will not read its response give up, unless that response begins in time. */
+    final void limitWaiting(int client, Channel channel) {
+        if (burst.reads() || !burst.finishesRequests() || burst.call().mayStayOpen()) {
+            return;
+        }
+        Runnable giveUp = () -> {
+            if (!answered.contains(client)) {
+                end(client, "");
+                var _ = channel.close();
+            }
+        };
+        var _ = loop.schedule(giveUp, STALLED_DEADLINE_SECONDS, TimeUnit.SECONDS);
     }
 
     /** Records received data, and stops or pauses the client's reading. */

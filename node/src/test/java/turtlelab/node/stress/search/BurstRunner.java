@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 
 /** The bursts of one seed, whose clients all stay connected until this is closed. */
 final class BurstRunner implements AutoCloseable {
@@ -23,24 +24,25 @@ final class BurstRunner implements AutoCloseable {
     }
 
     /** Starts a burst, and waits for the responses that the node owes. */
-    void start(Burst burst) throws IOException, InterruptedException {
+    BurstClients start(Burst burst) throws IOException, InterruptedException {
         steps.accept(burst.toString());
         var clients = burst.transport() == Burst.Transport.GRPC
                 ? new GrpcClients(burst, (V3Call) burst.call(), node.connector())
                 : new JsonClients(burst, node.connector());
         connected.add(clients);
-        awaitResponses(clients);
+        awaitProgress("no client waits for a response", clients, clients::waiting);
         if (burst.call() instanceof V2Call watch
                 && watch.mayStayOpen()
                 && trigger(watch)
                 && burst.reads()
                 && burst.finishesRequests()) {
-            awaitEvents(clients);
+            awaitProgress("every v2 watcher has its event", clients, clients::unfinished);
         }
         clients.errors().forEach((error, count) -> steps.accept("    " + count + " x " + error));
         if (clients.unfinished() == 0) {
             clients.close();
         }
+        return clients;
     }
 
     /** Returns whether the watched key was set. The node may close the connection of a body that it refuses. */
@@ -53,38 +55,28 @@ final class BurstRunner implements AutoCloseable {
         }
     }
 
-    /** Gigabytes of responses take minutes on a busy machine, so the timeout applies to a standstill. */
-    private void awaitResponses(BurstClients clients) {
-        while (clients.waiting() > 0) {
-            long before = clients.receivedBytes();
-            node.await(
-                    "no client waits for a response",
-                    clients::waiting,
-                    it -> it == 0 || clients.receivedBytes() > before + PROGRESS_BYTES);
-        }
-    }
-
     /**
-     * The stalled watchers of earlier bursts may hold all the memory for events. The node disconnects as many at a time
-     * as fit, which takes minutes if few do, so a falling number of watchers is progress too.
+     * Waits until no client is left. Gigabytes of responses take minutes on a busy machine, so the timeout applies to a
+     * standstill. The stalled v2 watchers of earlier bursts may be ahead in the queue for memory. The node disconnects
+     * as many at a time as fit, so a falling number of watchers is progress too.
      */
-    private void awaitEvents(BurstClients clients) {
-        var progress = new WatchProgress(clients.unfinished(), clients.receivedBytes(), Long.MAX_VALUE);
-        while (progress.unfinished() > 0) {
+    private void awaitProgress(String goal, BurstClients clients, IntSupplier left) {
+        var progress = new Progress(left.getAsInt(), clients.receivedBytes(), Long.MAX_VALUE);
+        while (progress.clientsLeft() > 0) {
             var before = progress;
             progress = node.await(
-                    "every v2 watcher has its event",
-                    () -> new WatchProgress(
-                            clients.unfinished(),
+                    goal,
+                    () -> new Progress(
+                            left.getAsInt(),
                             clients.receivedBytes(),
                             v2.countWatchers().orElse(before.watchersAtNode())),
                     it -> it.isBeyond(before));
         }
     }
 
-    private record WatchProgress(int unfinished, long receivedBytes, long watchersAtNode) {
-        boolean isBeyond(WatchProgress before) {
-            return unfinished == 0
+    private record Progress(int clientsLeft, long receivedBytes, long watchersAtNode) {
+        boolean isBeyond(Progress before) {
+            return clientsLeft == 0
                     || receivedBytes > before.receivedBytes + PROGRESS_BYTES
                     || watchersAtNode < before.watchersAtNode;
         }

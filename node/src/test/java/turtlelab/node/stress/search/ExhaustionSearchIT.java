@@ -1,6 +1,7 @@
 package turtlelab.node.stress.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static turtlelab.node.stress.search.RequestGenerator.pick;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -25,8 +26,8 @@ import turtlelab.node.app.TestNode;
 /**
  * A search for legal requests that end a node or keep it from serving others. Each seed stores data, starts bursts of
  * generated calls that all stay connected, and overwrites, deletes and compacts the data under them. The process must
- * live, answer or refuse every call, serve a {@link Bystander}, release its memory, and start again after a kill.
- * docs/internals/testing.md describes the options.
+ * live, answer or refuse every call, serve a {@link Bystander} and {@link PatientClients}, release its memory, and
+ * start again after a kill. docs/internals/testing.md describes the options.
  */
 @Tag(LongTags.SEARCH)
 @StartsCluster
@@ -99,7 +100,7 @@ final class ExhaustionSearchIT {
                 var bursts = new BurstRunner(node, v2, this::addStep)) {
             v3.awaitRevision();
             long emptyHeap = isKilledUnderLoad ? 0 : node.measureLiveHeap();
-            prepare(new StoredData(plan, v3, v2));
+            prepare(new StoredData(plan, v3, v2), new PatientClients(v3, bursts));
             applyLoad(plan, random, v3, bursts, new Bystander(v3, v2, random.nextBoolean()));
             if (!isKilledUnderLoad) {
                 addStep("disconnect, and discard the data");
@@ -118,7 +119,7 @@ final class ExhaustionSearchIT {
         }
     }
 
-    private void prepare(StoredData data) throws Exception {
+    private void prepare(StoredData data, PatientClients patients) throws Exception {
         if (data.plan().isSecured()) {
             nodes.getFirst().enableAuthentication();
         }
@@ -127,6 +128,7 @@ final class ExhaustionSearchIT {
             awaitFollower();
         }
         addStep("store the data");
+        patients.storeKeys();
         data.store();
         if (data.plan().follower() == SearchPlan.Follower.PAUSED) {
             nodes.getLast().process().pause();
@@ -151,6 +153,9 @@ final class ExhaustionSearchIT {
             } else if (i == count * 7 / 10) {
                 addStep("overwrite some keys");
                 v3.store(plan.data(), 4 * plan.data().keysPerTxn());
+            } else if (i == count * 8 / 10) {
+                addStep("serve patient clients");
+                new PatientClients(v3, bursts).assertServed(pick(random, List.of(Burst.Transport.values())));
             } else if (i == count * 9 / 10) {
                 addStep("delete all keys, put some, and compact");
                 v3.deleteAll();

@@ -47,6 +47,7 @@ final class GrpcClients extends BurstClients {
                     continue;
                 }
                 var stream = register(opened.getNow());
+                limitWaiting(client, stream);
                 var _ = stream.write(new DefaultHttp2HeadersFrame(headers));
                 send(
                         stream,

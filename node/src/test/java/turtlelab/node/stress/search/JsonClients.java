@@ -48,6 +48,7 @@ final class JsonClients extends BurstClients {
         for (int client = 0; client < burst.clients(); client++) {
             var reader = new ResponseReader(client);
             var connection = connect(new HttpClientCodec(), reader);
+            limitWaiting(client, connection);
             if (burst.transport() == Burst.Transport.WEBSOCKET) {
                 // On another thread, the response could arrive before the handshake has added its encoder.
                 connection.eventLoop().execute(() -> {

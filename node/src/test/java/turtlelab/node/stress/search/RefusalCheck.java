@@ -12,7 +12,7 @@ import turtlelab.node.grpc.EtcdError;
 
 /** The check that an error is one that users can look up. */
 final class RefusalCheck {
-    private static final Path MANUAL = Path.of("../docs/reference/differences-from-etcd.md");
+    private static final Path MANUAL = Path.of("../docs/reference/limits.md");
 
     private static final Pattern V3_ERROR = Pattern.compile("\"message\":\"(.*?)\",\"|^(etcdserver: [^\"]*)\n");
 
@@ -44,7 +44,7 @@ final class RefusalCheck {
 
     private static boolean isUnderLimits(String text) {
         try {
-            var limits = Files.readString(MANUAL).split("## Limits", 2)[1].split("\n## ", 2)[0];
+            var limits = Files.readString(MANUAL);
             return Pattern.compile("`([^`]+)`")
                     .matcher(limits)
                     .results()

@@ -17,10 +17,7 @@ record V3Call(ApiMethod method, Message request, long maxRequests) implements Ap
 
     static V3Call generate(Random random, SearchPlan plan, long revision, Burst.Transport transport) {
         if (plan.isSecured() && random.nextInt(6) == 0) {
-            var login = ApiMethod.ALL.stream()
-                    .filter(it -> it.name().equals("Authenticate"))
-                    .findFirst();
-            return new V3Call(login.orElseThrow(), SearchedNode.LOGIN, MAX_REQUESTS);
+            return new V3Call(ApiMethod.named("Authenticate"), SearchedNode.LOGIN, MAX_REQUESTS);
         }
         var method = ApiMethod.pick(random);
         if (plan.isSecured() && method.name().equals("AuthDisable")) {
