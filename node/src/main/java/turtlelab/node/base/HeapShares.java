@@ -34,6 +34,7 @@ public final class HeapShares {
     /** Room for the large pages and values that are being read or written. It is drawn from the total. */
     public static final long WORKING_SET = Math.min(part(6), 16 << 20);
 
+    /** All calls that stay open: streams, v2 watches, and the calls that wait for a lock or for memory. */
     public static final long STREAMS = part(12);
 
     /** Beyond this the process would spend all its time in garbage collection. */
@@ -74,9 +75,6 @@ public final class HeapShares {
 
     public static final long WATCHES = part(2);
 
-    /** The requests of waiting Lock calls; Campaign and Observe each have as much again. */
-    public static final long WAITING_CALLS = part(2);
-
     /** Watch events that wait in the queues of slow streams. */
     public static final long QUEUED_EVENTS = part(1);
 
@@ -91,9 +89,6 @@ public final class HeapShares {
 
     /** The positions of the previous values in watch responses that are being sent from the store. */
     public static final long PREVIOUS_POSITIONS = part(2);
-
-    /** Each has a connection of its own. */
-    public static final long V2_WATCHES = part(8);
 
     /** The state file's page cache, in megabytes. */
     public static final int PAGES_MB = Math.toIntExact(Math.clamp(part(2) >> 20, 1, 16));

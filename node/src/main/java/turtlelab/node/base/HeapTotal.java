@@ -41,7 +41,8 @@ public final class HeapTotal {
         return free.get();
     }
 
-    void draw(long bytes) {
+    /** Counts memory that cannot be refused and has no limit of its own. A negative amount returns it. */
+    public void draw(long bytes) {
         free.addAndGet(-bytes);
     }
 }

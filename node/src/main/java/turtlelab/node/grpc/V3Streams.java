@@ -57,9 +57,14 @@ public final class V3Streams {
 
     /** All streaming calls. */
     public List<StreamingRpc<?, ?>> of(
-            WatchHub watchHub, RequestLimits limits, List<Rpc<?, ?>> unary, ResponseMemoryPool responses, ServerInfo info) {
+            WatchHub watchHub,
+            RequestLimits limits,
+            List<Rpc<?, ?>> unary,
+            ResponseMemoryPool responses,
+            ServerInfo info) {
         var snapshot = SnapshotStream.server(replica, info);
         var loader = new PieceLoader(HeapShares.RESPONSE_PIECES);
+        var streams = responses.streams();
         var elections = new ElectionCalls(guard, queues);
         return List.of(
                 // No corruption filter: keepalives expose no local data, and waiting for the hash
@@ -68,15 +73,17 @@ public final class V3Streams {
                         LeaseGrpc.getLeaseKeepAliveMethod(),
                         "/lease/keepalive",
                         guarded(new KeepAliveServer(guard, lessor))),
-                rpc(LockGrpc.getLockMethod(), "/lock/lock", new LockCalls(guard, queues).lock()),
-                rpc(ElectionGrpc.getCampaignMethod(), "/election/campaign", elections.campaign()),
+                rpc(LockGrpc.getLockMethod(), "/lock/lock", new LockCalls(guard, queues).lock(streams)),
+                rpc(ElectionGrpc.getCampaignMethod(), "/election/campaign", elections.campaign(streams)),
                 rpc(
                         ElectionGrpc.getObserveMethod(),
                         "/election/observe",
-                        guard.failOnAuthEnable(elections.observe(loader))),
+                        guard.failOnAuthEnable(elections.observe(streams, loader))),
                 watch(new WatchCalls(guard, watchHub, loader, limits.maxRequestBytes())),
                 StreamingRpc.of(
-                        KVGrpc.getRangeStreamMethod(), "/kv/rangestream", leader.wrap(RangeStream.server(unary, responses))),
+                        KVGrpc.getRangeStreamMethod(),
+                        "/kv/rangestream",
+                        leader.wrap(RangeStream.server(unary, responses))),
                 // Learners serve it too, and it needs no leader.
                 StreamingRpc.of(
                         MaintenanceGrpc.getSnapshotMethod(),

@@ -5,12 +5,10 @@ import io.grpc.Metadata;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import turtlelab.node.base.HeapAccount;
-import turtlelab.node.base.HeapShares;
-import turtlelab.node.base.HeapTotal;
 import turtlelab.node.grpc.EtcdError;
 import turtlelab.node.grpc.auth.AuthGuard;
 import turtlelab.node.grpc.stream.ClientWaiter;
+import turtlelab.node.grpc.stream.OpenStreams;
 import turtlelab.node.grpc.stream.ResponseSink;
 import turtlelab.node.grpc.stream.StreamListener;
 import turtlelab.node.grpc.stream.StreamServer;
@@ -32,14 +30,20 @@ final class BlockingCall<Q extends Message, A> implements StreamServer<Q, A> {
     private final AuthGuard guard;
     private final Function<Q, RequiredPermission> permission;
     private final Handler<Q, A> handler;
-    private final HeapAccount memory = HeapTotal.OF_PROCESS.openAccount(HeapShares.WAITING_CALLS);
+    private final OpenStreams streams;
 
     /** A handler that responds and ends the call. */
     interface Handler<Q, A> {
         void handle(Q request, Client<A> client) throws InterruptedException;
     }
 
-    BlockingCall(String name, AuthGuard guard, Function<Q, RequiredPermission> permission, Handler<Q, A> handler) {
+    BlockingCall(
+            String name,
+            AuthGuard guard,
+            OpenStreams streams,
+            Function<Q, RequiredPermission> permission,
+            Handler<Q, A> handler) {
+        this.streams = streams;
         this.guard = guard;
         this.permission = permission;
         this.name = name;
@@ -51,9 +55,8 @@ final class BlockingCall<Q extends Message, A> implements StreamServer<Q, A> {
         return new Call(sink, guard.authenticate(headers).longLived());
     }
 
-    /** One request of any legal size fits, and leaves room for small ones. */
     private long costOf(Q request) {
-        return Math.min((long) REQUEST_COPIES * request.getSerializedSize(), memory.limit() / 4 * 3);
+        return (long) REQUEST_COPIES * request.getSerializedSize();
     }
 
     /** The handler's view of the client. */
@@ -114,8 +117,8 @@ final class BlockingCall<Q extends Message, A> implements StreamServer<Q, A> {
 
         @Override
         public void request(Q request) {
-            if (started || !memory.tryAcquire(costOf(request))) {
-                sink.fail(started ? EtcdError.INTERNAL : EtcdError.TOO_MANY_REQUESTS);
+            if (started || !streams.tryReserve(costOf(request))) {
+                sink.fail(started ? EtcdError.INTERNAL : EtcdError.TOO_MANY_STREAMS);
                 return;
             }
             started = true;
@@ -155,7 +158,7 @@ final class BlockingCall<Q extends Message, A> implements StreamServer<Q, A> {
                 LOG.error("{} failed with an internal error", name, bug);
                 sink.fail(EtcdError.INTERNAL);
             } finally {
-                memory.release(costOf(request));
+                streams.release(costOf(request));
             }
         }
     }

@@ -22,6 +22,7 @@ import turtlelab.node.grpc.ResponseMapper;
 import turtlelab.node.grpc.RpcResult;
 import turtlelab.node.grpc.auth.AuthGuard;
 import turtlelab.node.grpc.lock.BlockingCall.Client;
+import turtlelab.node.grpc.stream.OpenStreams;
 import turtlelab.node.grpc.stream.PieceLoader;
 import turtlelab.node.grpc.stream.StreamServer;
 import turtlelab.node.lease.concurrency.EnqueueResult;
@@ -47,19 +48,21 @@ public final class ElectionCalls {
     }
 
     /** Waits until the candidate leads. */
-    public StreamServer<CampaignRequest, CampaignResponse> campaign() {
+    public StreamServer<CampaignRequest, CampaignResponse> campaign(OpenStreams streams) {
         return new BlockingCall<>(
                 "campaign",
                 guard,
+                streams,
                 it -> RequiredPermission.readingAndWriting(LockQueues.keysOf(bytes(it.getName()))),
                 this::campaign);
     }
 
     /** Streams the current leader and every later change. */
-    public StreamServer<LeaderRequest, LeaderResponse> observe(PieceLoader loader) {
+    public StreamServer<LeaderRequest, LeaderResponse> observe(OpenStreams streams, PieceLoader loader) {
         return new BlockingCall<>(
                 "observe",
                 guard,
+                streams,
                 ElectionCalls::readPermission,
                 (request, client) -> sendLeaders(request, client, loader));
     }

@@ -12,6 +12,7 @@ import turtlelab.node.grpc.ResponseHeaders;
 import turtlelab.node.grpc.RpcResult;
 import turtlelab.node.grpc.auth.AuthGuard;
 import turtlelab.node.grpc.lock.BlockingCall.Client;
+import turtlelab.node.grpc.stream.OpenStreams;
 import turtlelab.node.grpc.stream.StreamServer;
 import turtlelab.node.lease.concurrency.EnqueueResult;
 import turtlelab.node.lease.concurrency.LockQueues;
@@ -37,10 +38,11 @@ public final class LockCalls {
     }
 
     /** Waits until the lock is held. A client that disconnects leaves the queue. */
-    public StreamServer<LockRequest, LockResponse> lock() {
+    public StreamServer<LockRequest, LockResponse> lock(OpenStreams streams) {
         return new BlockingCall<>(
                 "lock",
                 guard,
+                streams,
                 it -> RequiredPermission.readingAndWriting(
                         LockQueues.keysOf(Bytes.wrap(it.getName().toByteArray()))),
                 this::lock);

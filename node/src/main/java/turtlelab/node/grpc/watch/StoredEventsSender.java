@@ -26,7 +26,6 @@ final class StoredEventsSender {
     private final KvView kv;
     private final PieceLoader loader;
     private final HeapAccount memory = HeapTotal.OF_PROCESS.openAccount(HeapShares.PREVIOUS_POSITIONS);
-    private final HeapAccount threads = HeapTotal.OF_PROCESS.openAccount(Long.MAX_VALUE, 0);
     private final Map<EventSpan, SharedEvents> inFlight = new HashMap<>();
 
     private record SharedEvents(StoredEvents events, AtomicInteger streams) {}
@@ -47,7 +46,7 @@ final class StoredEventsSender {
         if (events == null) {
             return false;
         }
-        threads.add(THREAD_BYTES);
+        HeapTotal.OF_PROCESS.draw(THREAD_BYTES);
         try {
             var sizes = events.measure(kv, loader, client);
             var sender = new StoredResponseSender(sink, client, loader, events);
@@ -61,7 +60,7 @@ final class StoredEventsSender {
             }
             return true;
         } finally {
-            threads.release(THREAD_BYTES);
+            HeapTotal.OF_PROCESS.draw(-THREAD_BYTES);
             release(span);
         }
     }

@@ -40,13 +40,15 @@ public final class V2Api implements RouteModule, AutoCloseable {
     private final RequestCounts requests;
 
     /** The dependencies other than the replica. */
-    public record Dependencies(TimeSource time, PasswordHasher passwordHasher, AppendTraffic traffic, ResponseMemoryPool responses) {}
+    public record Dependencies(
+            TimeSource time, PasswordHasher passwordHasher, AppendTraffic traffic, ResponseMemoryPool responses) {}
 
     public V2Api(Replica replica, MemberService members, Dependencies dependencies) {
         var time = dependencies.time();
         this.replica = replica;
         var responses = new V2ResponseBudget(dependencies.responses());
-        this.watchService = new V2WatchService(replica, time, responses);
+        this.watchService = new V2WatchService(
+                replica, time, responses, dependencies.responses().streams());
         var guard = new V2Authorizer(() -> replica.state().v2Auth(), dependencies.passwordHasher());
         this.auth = new AuthRoutes(replica, guard, dependencies.passwordHasher());
         this.noLeader = new NoLeaderFilter(replica);

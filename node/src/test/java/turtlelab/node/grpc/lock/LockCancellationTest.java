@@ -21,6 +21,7 @@ import turtlelab.common.base.TestTimeouts;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.grpc.EtcdError;
 import turtlelab.node.grpc.auth.AuthGuard;
+import turtlelab.node.grpc.stream.OpenStreams;
 import turtlelab.node.grpc.stream.PieceLoader;
 import turtlelab.node.grpc.stream.StreamListener;
 import turtlelab.node.grpc.stream.StreamServer;
@@ -41,6 +42,7 @@ class LockCancellationTest {
     private final FakeReplica replica = new FakeReplica();
     private final LockQueues queues = LockQueues.start(replica, StandaloneLessor.of(replica));
     private final AuthGuard guard = new AuthGuard(replica, Optional.empty());
+    private final OpenStreams streams = new OpenStreams(1 << 20);
     private final LockCalls locks = new LockCalls(guard, queues);
     private final ElectionCalls elections = new ElectionCalls(guard, queues);
 
@@ -62,7 +64,7 @@ class LockCancellationTest {
         var gone = new AtomicBoolean();
         var interrupted = new CompletableFuture<Boolean>();
         var server = new BlockingCall<LeaderRequest, String>(
-                "observe", guard, _ -> RequiredPermission.Level.ANYBODY, (_, _) -> {
+                "observe", guard, streams, _ -> RequiredPermission.Level.ANYBODY, (_, _) -> {
                     reading.countDown();
                     eventually("the client leaves", gone::get);
                     interrupted.complete(Thread.currentThread().isInterrupted());
@@ -77,9 +79,9 @@ class LockCancellationTest {
 
     @Test
     void aCancelledLockLeavesTheQueue() {
-        ask(locks.lock(), lock(1));
+        ask(locks.lock(streams), lock(1));
         eventually("the lock's queue has length 1", () -> keys("l/"), it -> it == 1);
-        var second = ask(locks.lock(), lock(2));
+        var second = ask(locks.lock(streams), lock(2));
         eventually("the lock's queue has length 2", () -> keys("l/"), it -> it == 2);
         second.closed();
         eventually("the key of the canceled call is gone", () -> keys("l/"), it -> it == 1);
@@ -88,9 +90,9 @@ class LockCancellationTest {
     /** The key has an implicit lease, which is kept alive through the Raft leader. */
     @Test
     void aCancelledCampaignWithoutALeaseLeavesNothingBehind() {
-        ask(elections.campaign(), candidate("one"));
+        ask(elections.campaign(streams), candidate("one"));
         eventually("the election's queue has length 1", () -> keys("e/"), it -> it == 1);
-        var second = ask(elections.campaign(), candidate("two"));
+        var second = ask(elections.campaign(streams), candidate("two"));
         eventually("the election's queue has length 2", () -> keys("e/"), it -> it == 2);
         int leases = replica.state().leases().grantedFrom(0).size();
         second.closed();
@@ -102,7 +104,7 @@ class LockCancellationTest {
     void aSlowObserverStillReceivesTheLatestValue() {
         var client = new Client<LeaderResponse>();
         client.ready.set(false);
-        var call = elections.observe(new PieceLoader(1 << 20)).open(client, new Metadata());
+        var call = elections.observe(streams, new PieceLoader(1 << 20)).open(client, new Metadata());
         put("e/1");
         call.request(LeaderRequest.newBuilder().setName(bytes("e")).build());
         replica.execute(new Command.Write(delete("e/1"))).join();

@@ -26,6 +26,7 @@ import turtlelab.node.base.Bytes;
 import turtlelab.node.grpc.EtcdError;
 import turtlelab.node.grpc.RpcResult;
 import turtlelab.node.grpc.auth.AuthGuard;
+import turtlelab.node.grpc.stream.OpenStreams;
 import turtlelab.node.grpc.stream.StreamServer;
 import turtlelab.node.grpc.stream.UnbufferedSink;
 import turtlelab.node.lease.StandaloneLessor;
@@ -51,6 +52,7 @@ class LockRevisionTest {
     private final FakeReplica replica = new FakeReplica();
     private final LockQueues queues = LockQueues.start(replica, StandaloneLessor.of(replica));
     private final AuthGuard guard = new AuthGuard(replica, Optional.empty());
+    private final OpenStreams streams = new OpenStreams(1 << 20);
     private final LockCalls locks = new LockCalls(guard, queues);
     private final ElectionCalls elections = new ElectionCalls(guard, queues);
     private final AtomicBoolean writing = new AtomicBoolean();
@@ -124,7 +126,7 @@ class LockRevisionTest {
     private CompletableFuture<ResponseHeader> lock(long lease) {
         var request =
                 LockRequest.newBuilder().setName(bytes("l")).setLease(lease).build();
-        return ask(locks.lock(), request).thenApply(LockResponse::getHeader);
+        return ask(locks.lock(streams), request).thenApply(LockResponse::getHeader);
     }
 
     private long unlock() {
@@ -134,8 +136,9 @@ class LockRevisionTest {
 
     private long campaign(String value) throws Exception {
         var request = CampaignRequest.newBuilder().setName(bytes("e")).setLease(1);
-        return revision(ask(elections.campaign(), request.setValue(bytes(value)).build())
-                .thenApply(CampaignResponse::getHeader));
+        return revision(
+                ask(elections.campaign(streams), request.setValue(bytes(value)).build())
+                        .thenApply(CampaignResponse::getHeader));
     }
 
     private static long revision(CompletableFuture<ResponseHeader> header) throws Exception {

@@ -2,10 +2,8 @@ package turtlelab.node.http.v2.watch;
 
 import io.javalin.http.Context;
 import java.io.IOException;
-import turtlelab.node.base.HeapAccount;
-import turtlelab.node.base.HeapShares;
-import turtlelab.node.base.HeapTotal;
 import turtlelab.node.base.TimeSource;
+import turtlelab.node.grpc.stream.OpenStreams;
 import turtlelab.node.http.v2.wire.V2Replies;
 import turtlelab.node.http.v2.wire.V2ResponseBudget;
 import turtlelab.node.listener.http.DisconnectDetector;
@@ -14,18 +12,19 @@ import turtlelab.node.state.v2.V2View;
 
 /** A service that turns HTTP requests into v2 watches. */
 public final class V2WatchService implements AutoCloseable {
-    /** Jetty's connection, request and response, as measured. */
-    private static final int WATCH_BYTES = 8 << 10;
+    /** Jetty's objects take two thirds of this. The rest keeps watches from taking all connections. */
+    private static final int WATCH_BYTES = 12 << 10;
 
     private final Replica replica;
     private final TimeSource time;
     private final V2ResponseBudget responses;
     private final V2WatchHub hub;
-    private final HeapAccount memory = HeapTotal.OF_PROCESS.openAccount(HeapShares.V2_WATCHES);
+    private final OpenStreams streams;
     private final DisconnectDetector disconnects = DisconnectDetector.start();
 
     /** Subscribes to the replica's v2 events. */
-    public V2WatchService(Replica replica, TimeSource time, V2ResponseBudget responses) {
+    public V2WatchService(Replica replica, TimeSource time, V2ResponseBudget responses, OpenStreams streams) {
+        this.streams = streams;
         this.responses = responses;
         this.replica = replica;
         this.time = time;
@@ -33,9 +32,9 @@ public final class V2WatchService implements AutoCloseable {
         replica.onV2(hub);
     }
 
-    /** Whether another watch would exceed their budget. */
+    /** Whether another watch would exceed the limit on open streams. */
     public boolean isFull() {
-        return memory.available() < WATCH_BYTES;
+        return !streams.hasRoomFor(WATCH_BYTES);
     }
 
     /** The watcher registry, for statistics. */
@@ -54,11 +53,11 @@ public final class V2WatchService implements AutoCloseable {
         ctx.status(200);
         var poll = LongPoll.begin(ctx, time, responses);
         ctx.future(() -> {
-            memory.add(WATCH_BYTES);
+            streams.reserve(WATCH_BYTES);
             var watcher = hub.open(options, poll);
             var registration = disconnects.watch(poll.connection(), watcher::end);
             return poll.whenEnded().thenRun(() -> {
-                memory.release(WATCH_BYTES);
+                streams.release(WATCH_BYTES);
                 registration.close();
             });
         });
