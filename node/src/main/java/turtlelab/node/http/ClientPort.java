@@ -110,7 +110,7 @@ public final class ClientPort implements AutoCloseable {
             rpc.repeat(settings.electionTimeout(), corruption::tick);
             var healthTimeout = Collections.max(List.of(MIN_HEALTH_TIMEOUT, settings.electionTimeout()));
             var health = new HealthEndpoint(services.replica(), healthTimeout, time);
-            var http = new HttpApi(services, health, api, rpc, settings);
+            var http = new HttpApi(services, health, api, rpc, settings, time);
             Consumer<JavalinConfig> routes = config -> http.addTo(config, module);
             var mux = opening.add(ConnectionMux.open(
                     new PortConfig("client", settings.addresses(), time),
@@ -156,8 +156,7 @@ public final class ClientPort implements AutoCloseable {
         var hashing = workers("password-", MAX_WAITING_PASSWORDS, opening);
         var queues = opening.add(LockQueues.start(services.replica(), services.lessor()));
         var table = new V3Calls(guard, limits, reads);
-        var calls = new ArrayList<>(
-                table.of(services.members(), services.lessor(), queues, toList, services.info()));
+        var calls = new ArrayList<>(table.of(services.members(), services.lessor(), queues, toList, services.info()));
         calls.addAll(table.ofAccounts(
                 new AccountCalls(guard, services.authenticator().passwordHasher(), hashing)));
         var responses = services.responses();

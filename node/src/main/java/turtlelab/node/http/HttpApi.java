@@ -16,11 +16,14 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import turtlelab.common.base.Json;
+import turtlelab.node.base.HeapTotal;
+import turtlelab.node.base.TimeSource;
 import turtlelab.node.grpc.EtcdError;
 import turtlelab.node.grpc.V3Api;
 import turtlelab.node.grpc.server.RpcServer;
 import turtlelab.node.http.gateway.JsonGateway;
 import turtlelab.node.http.health.HealthEndpoint;
+import turtlelab.node.listener.admission.UploadBudget;
 import turtlelab.node.listener.http.BodyReader;
 import turtlelab.node.listener.http.ClientConnection;
 import turtlelab.node.replica.ReplicaSettings;
@@ -54,7 +57,13 @@ final class HttpApi {
      *
      * @param rpc serves the same calls over gRPC
      */
-    HttpApi(ClientServices services, HealthEndpoint health, V3Api api, RpcServer rpc, ClientPort.Settings settings) {
+    HttpApi(
+            ClientServices services,
+            HealthEndpoint health,
+            V3Api api,
+            RpcServer rpc,
+            ClientPort.Settings settings,
+            TimeSource time) {
         var limits = settings.limits();
         var requestTimeout = ReplicaSettings.requestTimeout(settings.electionTimeout());
         this.access = settings.access();
@@ -62,7 +71,8 @@ final class HttpApi {
         this.version = settings.version();
         this.gateway = new JsonGateway(api, limits, requestTimeout.plus(GATEWAY_MARGIN), METHODS);
         this.health = health;
-        this.bodies = new BodyReader(rpc.requests(), limits.requestBytes());
+        var uploads = new UploadBudget(HeapTotal.OF_PROCESS, limits.requestBytes(), limits.waitTimeout(), time);
+        this.bodies = new BodyReader(rpc.requests(), uploads);
         this.probes = new ProbeEndpoints(services.replica(), requestTimeout, services.registry());
         this.metrics = new MetricsHandler(services, api, rpc.traffic());
         health.addTo(metrics.endpoint());

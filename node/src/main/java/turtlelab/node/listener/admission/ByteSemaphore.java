@@ -44,16 +44,11 @@ public final class ByteSemaphore {
         return hasWaiters;
     }
 
-    /** Acquires the bytes immediately, ahead of any waiters, or returns false. */
-    public boolean tryAcquire(long more) {
-        return memory.tryAcquire(more);
-    }
-
     /** Queues for the bytes, which are acquired if the result completes with true. */
     public CompletableFuture<Boolean> acquire(long need) {
         var waiter = new Waiter(need, new CompletableFuture<>());
         synchronized (waiting) {
-            if (waiting.isEmpty() && tryAcquire(need)) {
+            if (waiting.isEmpty() && memory.tryAcquire(need)) {
                 waiter.granted.complete(true);
             } else if (need > memory.limit() || waiting.size() >= maxWaiters) {
                 waiter.granted.complete(false);
@@ -116,7 +111,7 @@ public final class ByteSemaphore {
     private List<Waiter> next() {
         var served = new ArrayList<Waiter>();
         synchronized (waiting) {
-            for (var waiter = waiting.peek(); waiter != null && tryAcquire(waiter.need); ) {
+            for (var waiter = waiting.peek(); waiter != null && memory.tryAcquire(waiter.need); ) {
                 served.add(waiting.remove());
                 waiter = waiting.peek();
             }

@@ -81,11 +81,6 @@ public final class RequestBudget {
         }
     }
 
-    /** How long a large request may wait for memory. */
-    public Duration timeout() {
-        return timeout;
-    }
-
     public boolean hasWaiters() {
         return large.hasWaiters();
     }

@@ -1,28 +1,20 @@
 package turtlelab.node.listener.http;
 
-import com.google.common.util.concurrent.Uninterruptibles;
 import io.javalin.config.JavalinConfig;
 import io.javalin.config.Key;
 import io.javalin.http.Context;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import turtlelab.node.base.HeapAccount;
-import turtlelab.node.base.HeapTotal;
-import turtlelab.node.base.TimeSource;
 import turtlelab.node.listener.admission.RequestBudget;
+import turtlelab.node.listener.admission.UploadBudget;
 
 /**
  * A reader of HTTP/1 request bodies. A body is charged for its bytes as they arrive, and enters the request budget only
  * when it is complete. So a client that announces much and sends little holds up no other request.
- *
- * <p>Incomplete bodies could fill their memory and then wait for each other. One at a time may therefore overdraw it,
- * as long as its client keeps sending. Thread-safe; blocks.
+ * Thread-safe; blocks.
  */
 public final class BodyReader {
     private static final Key<BodyReader> KEY = new Key<>(BodyReader.class.getName());
@@ -33,31 +25,23 @@ public final class BodyReader {
 
     private static final int MAX_STEP_BYTES = 64 * 1024;
 
-    /** The first step, the request and the stack of a thread that waits for its client. */
-    private static final int THREAD_BYTES = 16 * 1024;
-
     /** Parsing copies a body. */
     private static final int COPIES = 2;
 
     /** Go's limit for reading a body that the route ignores. */
     private static final int MAX_DISCARDED_BYTES = 256 * 1024;
 
-    private static final Duration RECHECK_INTERVAL = Duration.ofMillis(100);
-
     private final RequestBudget requests;
-    private final HeapAccount threads = HeapTotal.OF_PROCESS.openAccount(Long.MAX_VALUE, 0);
-    private final HeapAccount arriving;
-    private final Semaphore overdraft = new Semaphore(1, true);
+    private final UploadBudget uploads;
 
     /** Thrown for a body that gets no memory in time. */
     public static final class NoMemoryException extends IOException {
         private static final long serialVersionUID = 1;
     }
 
-    /** Creates a reader whose incomplete bodies may take this many bytes. */
-    public BodyReader(RequestBudget requests, long arrivingBytes) {
+    public BodyReader(RequestBudget requests, UploadBudget uploads) {
         this.requests = requests;
-        this.arriving = HeapTotal.OF_PROCESS.openAccount(arrivingBytes);
+        this.uploads = uploads;
     }
 
     /** Makes this the reader of a server's routes. */
@@ -106,15 +90,11 @@ public final class BodyReader {
     private final class Upload implements AutoCloseable {
         private final Context request;
         private final ClientConnection connection;
-        private long reserved;
-        private Duration waited = Duration.ZERO;
-        private boolean isOverdrawing;
-        private long overdraftDeadline;
+        private final UploadBudget.Reservation memory = uploads.open();
 
         Upload(Context request) {
             this.request = request;
             this.connection = ClientConnection.of(request.req());
-            threads.add(THREAD_BYTES);
         }
 
         byte[] read(int maxBytes) throws IOException {
@@ -128,7 +108,9 @@ public final class BodyReader {
                     break;
                 }
                 step = Math.min(Math.min(size, MAX_STEP_BYTES), maxBytes - size);
-                reserve(step);
+                if (!memory.tryGrow(step)) {
+                    throw new NoMemoryException();
+                }
             }
             admit((long) COPIES * size);
             var body = ByteBuffer.allocate(size);
@@ -138,13 +120,13 @@ public final class BodyReader {
 
         private byte[] readPart(int bytes) throws IOException {
             var input = request.req().getInputStream();
-            if (!isOverdrawing) {
+            if (!memory.isOverdrawing()) {
                 return input.readNBytes(bytes);
             }
             var part = ByteBuffer.allocate(bytes);
             connection.shortenIdleTimeout(RequestBudget.STALL_TIMEOUT);
             try {
-                while (!TimeSource.SYSTEM.isPast(overdraftDeadline)) {
+                while (!memory.isOverdue()) {
                     int count = input.read(part.array(), part.position(), part.remaining());
                     if (count < 0 || !part.position(part.position() + count).hasRemaining()) {
                         return Arrays.copyOf(part.array(), part.position());
@@ -160,22 +142,6 @@ public final class BodyReader {
             throw new NoMemoryException();
         }
 
-        private void reserve(int bytes) throws NoMemoryException {
-            while (!isOverdrawing && !arriving.tryAcquire(bytes)) {
-                if (waited.compareTo(requests.timeout()) >= 0) {
-                    throw new NoMemoryException();
-                }
-                waited = waited.plus(RECHECK_INTERVAL);
-                isOverdrawing = Uninterruptibles.tryAcquireUninterruptibly(
-                        overdraft, RECHECK_INTERVAL.toNanos(), TimeUnit.NANOSECONDS);
-                overdraftDeadline = TimeSource.SYSTEM.deadline(RequestBudget.RECEIVE_TIMEOUT);
-            }
-            if (isOverdrawing) {
-                arriving.add(bytes);
-            }
-            reserved += bytes;
-        }
-
         private void admit(long charge) throws NoMemoryException {
             boolean isAdmitted = RequestBudget.isSmall(charge)
                     ? requests.tryAcquire(charge)
@@ -188,11 +154,7 @@ public final class BodyReader {
 
         @Override
         public void close() {
-            threads.release(THREAD_BYTES);
-            arriving.release(reserved);
-            if (isOverdrawing) {
-                overdraft.release();
-            }
+            memory.close();
         }
     }
 }
