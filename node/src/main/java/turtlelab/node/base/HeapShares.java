@@ -34,6 +34,7 @@ public final class HeapShares {
     /** Room for the large pages and values that are being read or written. It is drawn from the total. */
     public static final long WORKING_SET = Math.min(part(6), 16 << 20);
 
+    /** All calls that stay open: streams, v2 watches, and the calls that wait for a lock or for memory. */
     public static final long STREAMS = part(12);
 
     /** Beyond this the process would spend all its time in garbage collection. */
@@ -60,6 +61,7 @@ public final class HeapShares {
     /** Long keys, stored off-heap. */
     public static final long OFF_HEAP_KEYS = part(24);
 
+    /** The responses of unary v3 calls, and the responses and events of v2, while they are sent. */
     public static final long RESPONSES = part(5);
 
     /** The largest single response; its text form takes more. */
@@ -72,9 +74,6 @@ public final class HeapShares {
     public static final long HEADERS = Math.min(part(1) / 2, 4 << 20);
 
     public static final long WATCHES = part(2);
-
-    /** The requests of waiting Lock calls; Campaign and Observe each have as much again. */
-    public static final long WAITING_CALLS = part(2);
 
     /** Watch events that wait in the queues of slow streams. */
     public static final long QUEUED_EVENTS = part(1);
@@ -90,12 +89,6 @@ public final class HeapShares {
 
     /** The positions of the previous values in watch responses that are being sent from the store. */
     public static final long PREVIOUS_POSITIONS = part(2);
-
-    /** Each has a connection of its own. */
-    public static final long V2_WATCHES = part(8);
-
-    /** Large v2 responses and events that wait for their clients. */
-    public static final long V2_RESPONSES = part(8);
 
     /** The state file's page cache, in megabytes. */
     public static final int PAGES_MB = Math.toIntExact(Math.clamp(part(2) >> 20, 1, 16));
