@@ -20,6 +20,7 @@ import turtlelab.api.StatusRequest;
 import turtlelab.api.StatusResponse;
 import turtlelab.common.base.Clock;
 import turtlelab.common.base.InParallel;
+import turtlelab.common.tls.TlsErrors;
 import turtlelab.etcdctl.client.GrpcCallException;
 import turtlelab.etcdctl.client.GrpcCluster;
 import turtlelab.etcdctl.display.Display;
@@ -65,8 +66,8 @@ final class EndpointCommands {
         this.time = time;
     }
 
-    void health(ParsedFlags flags) throws InterruptedException {
-        var findings = InParallel.map(of(flags), this::health);
+    void health(ParsedFlags flags, PrintStream err) throws InterruptedException {
+        var findings = InParallel.map(of(flags), it -> health(it, err));
         display.health(findings);
         if (!findings.stream().allMatch(EndpointHealth::isHealthy)) {
             throw new CtlException(CtlErrors.FAILED, "Error: unhealthy cluster");
@@ -74,15 +75,15 @@ final class EndpointCommands {
     }
 
     /** Times a single request, after another one has warmed up this JVM. */
-    private EndpointHealth health(String endpoint) {
+    private EndpointHealth health(String endpoint, PrintStream err) {
         try (var one = opener.apply(List.of(endpoint))) {
-            var first = health(endpoint, one, WARM_UP);
-            var second = first.isHealthy() ? health(endpoint, one, PROBE) : first;
+            var first = health(endpoint, one, WARM_UP, err);
+            var second = first.isHealthy() ? health(endpoint, one, PROBE, err) : first;
             return second.isHealthy() ? new EndpointHealth(endpoint, second.length(), alarmError(one)) : second;
         }
     }
 
-    private EndpointHealth health(String endpoint, GrpcCluster one, RangeRequest probe) {
+    private EndpointHealth health(String endpoint, GrpcCluster one, RangeRequest probe, PrintStream err) {
         long start = time.nanos();
         var error = "";
         try {
@@ -90,6 +91,8 @@ final class EndpointCommands {
         } catch (GrpcCallException e) {
             boolean isRefused = e.status().getCode() == Status.Code.PERMISSION_DENIED;
             error = isRefused ? "" : CtlErrors.text(e);
+            // etcdctl, too, reports a failed handshake as a timeout, and has the cause in a warning before that.
+            TlsErrors.describe(e.status().getCause()).ifPresent(it -> err.println(endpoint + ": " + it));
         }
         return new EndpointHealth(endpoint, Duration.ofNanos(time.nanos() - start), error);
     }

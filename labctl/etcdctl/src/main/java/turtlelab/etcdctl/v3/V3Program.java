@@ -160,7 +160,7 @@ public final class V3Program {
             case MEMBER_REMOVE -> members.remove(flags);
             case MEMBER_UPDATE -> members.update(flags);
             case MEMBER_PROMOTE -> members.promote(flags);
-            case ENDPOINT_HEALTH -> endpoints.health(flags);
+            case ENDPOINT_HEALTH -> endpoints.health(flags, streams.err());
             case ENDPOINT_STATUS -> endpoints.status(flags, streams.err());
             case ENDPOINT_HASHKV -> maintenance.hashes(flags, endpoints.of(flags));
             case COMPACTION -> maintenance.compact(flags);

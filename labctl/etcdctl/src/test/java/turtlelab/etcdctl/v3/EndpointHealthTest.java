@@ -77,7 +77,7 @@ class EndpointHealthTest {
                             new SimpleDisplay(streams, false, false),
                             time,
                             url -> url)
-                    .health(new ParsedFlags());
+                    .health(new ParsedFlags(), streams.err());
         }
     }
 
