@@ -8,6 +8,7 @@ import turtlelab.common.base.ChangeSignal;
 import turtlelab.common.base.ChangeWaiter;
 import turtlelab.common.base.Clock;
 import turtlelab.common.base.DebugLog;
+import turtlelab.common.tls.TlsFileException;
 import turtlelab.drivers.exec.LabException;
 
 /**
@@ -74,7 +75,7 @@ public final class PollerGroup implements AutoCloseable {
     private static Duration once(Poller poller) throws InterruptedException {
         try {
             return poller.poll();
-        } catch (LabException | UncheckedIOException e) {
+        } catch (LabException | TlsFileException | UncheckedIOException e) {
             DebugLog.trace("a poll failed, perhaps because the lab changed", e);
             return RETRY_DELAY;
         } catch (RuntimeException e) {
