@@ -31,7 +31,7 @@ incident:
   hints:
     - Compare the shop's revision in `labctl incident` with the cluster's.
     - Revisions never go down within one cluster. What else went back with them?
-    - Restart the shop. Then write the missing orders again, from the list of acknowledged ones.
+    - Restart the shop. Then write the missing orders again, from the list of acknowledged ones in orders.txt.
   solve:
     - labctl ctl put shop/restart now
     - replay-orders: turtle1

@@ -3,6 +3,7 @@ goal: You can bring a cluster back from one survivor, and say what that may cost
 track: Failures and consistency
 minutes: 10
 crash-detection: timeout
+hide-causes: true
 after: slow-disk
 start:
   nodes: 3
@@ -24,7 +25,7 @@ steps:
       - once: { request: member remove, at: turtle3, members: 3 }
         else: turtle3 has not been asked to remove a member. `member remove` takes an ID, not a name.
     hints:
-      - "`labctl ctl --endpoints {turtle3} member remove {turtle1.id}`"
+      - "Without a quorum, `labctl status` still shows the IDs. That of turtle1 is {turtle1.id}."
     solve:
       - fails: labctl ctl --endpoints {turtle3} member remove {turtle1.id}
     alternative:
@@ -48,7 +49,14 @@ steps:
       - once: { request: get, key: last, result: ok, voters: 1 }
         else: Read the key last, too.
     hints:
-      - "`get` prints nothing at all for a key that is not there."
+      - Stop it first. `labctl start NODE` takes the flag, and `get` prints nothing at all for a key that is not there.
+      - |
+        These commands reach the goal:
+
+        * `labctl stop turtle3`
+        * `labctl start turtle3 --force-new-cluster`
+        * `labctl ctl get before`
+        * `labctl ctl get last`
     solve:
       - labctl stop turtle3
       - labctl start turtle3 --force-new-cluster
@@ -61,23 +69,29 @@ steps:
       - etcdctl --endpoints {turtle3} get "" --prefix
     wrong:
       - etcdctl --endpoints {turtle3} get "" --prefix --consistency s
+    near-miss:
+      # The cluster is back, but nobody has looked at what it has lost.
+      - labctl stop turtle3
+      - labctl start turtle3 --force-new-cluster
+      - labctl ctl get before
   - name: grow
-    before: [labctl fault heal 1]
+    before: [labctl fault heal isolate turtle3]
     check:
       - now: { voters: 3, healthy: 3, clusters: 1 }
-        else: There are not three healthy voters yet. Replace turtle1, then turtle2.
+        else: There are not three healthy voters yet. Add turtle1, then turtle2.
       - now: { key: before, value: safe }
         else: The key before is gone. `labctl lesson retry` begins again.
     hints:
-      - "`labctl replace` lets one node join with an empty disk."
-      - |
-        These commands reach the goal:
-
-        * `labctl replace turtle1`
-        * `labctl replace turtle2`
+      - Take one machine at a time. Add it as a learner, start it, and promote it by its new ID.
+      - If the cluster answers `unhealthy cluster`, wait five seconds and try again.
+      - A node that was started before it was added has an old member ID. `labctl fault add wipe NODE --force` empties its disk.
     solve:
-      - labctl replace turtle1
-      - labctl replace turtle2
+      - labctl ctl --endpoints {turtle3} member add turtle1 --learner --peer-urls {turtle1.peer}
+      - labctl start turtle1
+      - labctl ctl --endpoints {turtle3} member promote {turtle1.id}
+      - labctl ctl --endpoints {turtle3} member add turtle2 --learner --peer-urls {turtle2.peer}
+      - labctl start turtle2
+      - labctl ctl --endpoints {turtle3} member promote {turtle2.id}
     alternative:
       - labctl replace turtle2
       - labctl add turtle4

@@ -15,7 +15,7 @@ steps:
       because: Every member has all keys. Choose a healthy one, since a member that lags saves its older state.
     check:
       - now: { snapshots: at least 1 }
-        else: There is no complete snapshot in `{scratch}`.
+        else: There is no complete snapshot. Save it as `{scratch}/backup.db`.
     hints: ["`snapshot save` takes exactly one endpoint."]
     solve:
       - etcdctl --endpoints {turtle1} snapshot save "{scratch}/backup.db"
@@ -44,6 +44,18 @@ steps:
         else: All three members should run on restored data, as one cluster.
     hints:
       - The three restores differ only in `--data-dir`, `--name` and the peer URL. A directory that exists is refused, so choose a new one to try again.
+      - Without `--initial-cluster`, each restore makes a cluster of its own.
+      - Stop all members before you start the first on its new directory. `labctl config` prints the peer URLs.
+      - |
+        These commands reach the goal:
+
+        * `{etcdutl} snapshot restore "{scratch}/backup.db" --data-dir "{scratch}/turtle1" --name turtle1 --initial-cluster {peers} --initial-advertise-peer-urls {turtle1.peer} --initial-cluster-token restored`
+        * `{etcdutl} snapshot restore "{scratch}/backup.db" --data-dir "{scratch}/turtle2" --name turtle2 --initial-cluster {peers} --initial-advertise-peer-urls {turtle2.peer} --initial-cluster-token restored`
+        * `{etcdutl} snapshot restore "{scratch}/backup.db" --data-dir "{scratch}/turtle3" --name turtle3 --initial-cluster {peers} --initial-advertise-peer-urls {turtle3.peer} --initial-cluster-token restored`
+        * `labctl stop`
+        * `labctl start turtle1 --data-from "{scratch}/turtle1"`
+        * `labctl start turtle2 --data-from "{scratch}/turtle2"`
+        * `labctl start turtle3 --data-from "{scratch}/turtle3"`
     solve:
       - etcdutl snapshot restore "{scratch}/backup.db" --data-dir "{scratch}/turtle1" --name turtle1 --initial-cluster {peers} --initial-advertise-peer-urls {turtle1.peer} --initial-cluster-token restored
       - etcdutl snapshot restore "{scratch}/backup.db" --data-dir "{scratch}/turtle2" --name turtle2 --initial-cluster {peers} --initial-advertise-peer-urls {turtle2.peer} --initial-cluster-token restored
@@ -60,14 +72,24 @@ steps:
       - labctl replace turtle3
     wrong:                           # a restore only writes a directory
       - etcdutl snapshot restore "{scratch}/backup.db" --data-dir "{scratch}/unused" --name turtle1 --initial-cluster {peers} --initial-advertise-peer-urls {turtle1.peer}
+    near-miss:
+      # One member is restored, as a cluster of its own.
+      - labctl stop
+      - etcdutl snapshot restore "{scratch}/backup.db" --data-dir "{scratch}/alone" --name turtle1 --initial-cluster turtle1={turtle1.peer} --initial-advertise-peer-urls {turtle1.peer}
+      - labctl start turtle1 --data-from "{scratch}/alone"
   - name: verify
     question: { ask: "At which revision is the cluster now?" }
     check:
       - once: { answered: "{store-revision}", leader: any }
         else: Give the current revision. Every response has it in its header.
-    hints: ['Look for the line `"Revision"`, not `"ModRevision"`.']
+    hints:
+      - 'Add `-w fields` to any `get`, and look for the line `"Revision"`, not `"ModRevision"`.'
+      - |
+        This command reaches the goal:
+
+        * `etcdctl get orders/ --prefix -w fields`
     solve:
-      - etcdctl --endpoints {turtle1} get orders/ --prefix -w fields
+      - etcdctl get orders/ --prefix -w fields
       - answer: "{store-revision}"
     alternative:
       - etcdctl --endpoints {endpoints} endpoint status -w json

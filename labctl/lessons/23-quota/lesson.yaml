@@ -3,6 +3,7 @@ goal: You can make a full cluster accept writes again, without deleting keys.
 track: Operate etcd
 minutes: 10
 crash-detection: timeout
+hide-causes: true
 after: first-cluster
 start:
   nodes: 3
@@ -15,10 +16,14 @@ steps:
     check:
       - once: { answered: NOSPACE }
         else: Name the alarm that blocks the writes.
-    hints: ["`alarm list` shows it, and so does the last column of `endpoint status`."]
+    hints:
+      - Try a `put`, and read the error. `endpoint status -w table` shows the size of each database.
+      - |
+        This command reaches the goal:
+
+        * `etcdctl alarm list`
     solve:
-      - fails: etcdctl --endpoints {turtle1} put order tea
-      - etcdctl --endpoints {turtle1} alarm list
+      - etcdctl alarm list
       - answer: NOSPACE
     alternative:
       - etcdctl --endpoints {endpoints} endpoint status -w table
@@ -37,9 +42,14 @@ steps:
         else: Most of the history is still there. Compact up to the current revision.
       - never: { key: report, value: none }
         else: The key report was deleted, but only its old versions had to go.
-    hints: ["The current revision is {store-revision}."]
+    hints:
+      - 'The line `"Revision"` of `get greeting -w fields` has the current revision.'
+      - |
+        This command reaches the goal:
+
+        * `etcdctl compaction --physical {store-revision}`
     solve:
-      - etcdctl --endpoints {turtle1} compaction --physical {store-revision}
+      - etcdctl compaction --physical {store-revision}
     alternative:
       - etcdctl --endpoints {turtle3} compaction {store-revision}
     wrong:
@@ -59,9 +69,14 @@ steps:
         else: Not every member has been defragmented.
       - now: { metric: etcd_mvcc_db_total_size_in_bytes, amount: at most 3500000 }
         else: A database is still near the quota. Compact up to revision {store-revision}, then defragment again.
-    hints: ["`defrag --cluster` takes all members, one after the other."]
+    hints:
+      - With `--endpoints`, `defrag` takes those members. With `--cluster`, it takes all, one after the other.
+      - |
+        This command reaches the goal:
+
+        * `etcdctl defrag --cluster`
     solve:
-      - etcdctl --endpoints {turtle1} defrag --cluster
+      - etcdctl defrag --cluster
     alternative:
       - etcdctl --endpoints {turtle2} defrag
       - etcdctl --endpoints {turtle3} defrag
@@ -69,21 +84,33 @@ steps:
       - labctl restart turtle1       # resets its counter, as an offline defragmentation does
     wrong:
       - etcdctl --endpoints {turtle1} defrag
+    near-miss:
+      # One member is left out.
+      - etcdctl --endpoints {turtle1},{turtle2} defrag
   - name: disarm
     check:
       - now: { alarm: none }
         else: The alarm is still active.
       - now: { key: order }
         else: Confirm the repair by writing the key order.
-    hints: ["`alarm disarm` clears the alarms of all members."]
+    hints:
+      - The command that lists alarms has a sibling, `alarm disarm`.
+      - |
+        These commands reach the goal:
+
+        * `etcdctl alarm disarm`
+        * `etcdctl put order tea`
     solve:
-      - etcdctl --endpoints {turtle1} alarm disarm
-      - etcdctl --endpoints {turtle1} put order tea
+      - etcdctl alarm disarm
+      - etcdctl put order tea
     alternative:
       - etcdctl --endpoints {turtle2} alarm disarm
       - printf 'tea' | etcdctl --endpoints {turtle3} put order
     wrong:
       - fails: etcdctl --endpoints {turtle1} put order tea
+    near-miss:
+      # The repair is not confirmed.
+      - etcdctl alarm disarm
 why: >-
   The order is compact, defragment, disarm. To prevent the outage, set `--auto-compaction-retention`
   (kube-apiserver compacts every five minutes by itself), and alert on

@@ -3,6 +3,7 @@ goal: You can replace a member with etcdctl, without risking the quorum.
 track: Operate etcd
 minutes: 10
 crash-detection: timeout
+hide-causes: true
 after: quorum
 start:
   nodes: 3
@@ -22,13 +23,21 @@ steps:
     check:
       - now: { node: turtle3, is: not member, voters: 2, healthy: 2 }
         else: Remove the failed member, and keep the other two running.
-    hints: ["`member remove` takes the ID from the first column of `member list`."]
+    hints:
+      - "`member remove` takes the ID from the first column of `member list`."
+      - |
+        This command reaches the goal:
+
+        * `labctl ctl --endpoints {turtle1} member remove {turtle3.id}`
     solve:
-      - etcdctl --endpoints {turtle1} member remove {turtle3.id}
+      - labctl ctl --endpoints {turtle1} member remove {turtle3.id}
     alternative:
       - etcdctl --endpoints {turtle2} member remove {turtle3.id} -w json
     wrong:
       - fails: etcdctl --endpoints {turtle1} member add turtle3 --peer-urls {turtle3.peer}
+    near-miss:
+      # A healthy member is taken for the failed one.
+      - fails: etcdctl --endpoints {turtle1} member remove {turtle2.id}
   - name: add
     check:
       - now: { node: turtle3, is: member }
@@ -64,13 +73,22 @@ steps:
     check:
       - now: { voters: 3, healthy: 3 }
         else: There are not three healthy voters yet.
-    hints: ["A promotion is refused until the learner has caught up. Send it to a voter."]
+    hints:
+      - The learner has a new ID. A promotion is refused until it has caught up, and must be sent to a voter.
+      - |
+        This command reaches the goal:
+
+        * `labctl ctl --endpoints {turtle1} member promote {turtle3.id}`
     solve:
-      - etcdctl --endpoints {turtle1} member promote {turtle3.id}
+      - labctl ctl --endpoints {turtle1} member promote {turtle3.id}
     alternative:
       - etcdctl --endpoints {turtle2} member promote {turtle3.id}
     wrong:
       - fails: etcdctl --endpoints {turtle3} --command-timeout 2s member promote {turtle3.id}
+    near-miss:
+      # The learner is removed instead.
+      - etcdctl --endpoints {turtle1} member remove {turtle3.id}
 why: >-
   Remove, add as a learner, start with an empty data directory, promote. No backup is needed while the
   cluster has its quorum: the leader sends the new member all data.
+  In a lab, `labctl replace NODE` takes these four steps for you.

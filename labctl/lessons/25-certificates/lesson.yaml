@@ -3,6 +3,7 @@ goal: You can connect with mutual TLS, find an expired certificate, and rotate i
 track: Operate etcd
 minutes: 10
 crash-detection: timeout
+hide-causes: true
 after: first-cluster
 start: { nodes: 3, tls: true, leader: turtle1 }
 steps:
@@ -33,12 +34,13 @@ steps:
     check:
       - once: { answered: turtle2 }
         else: Name the member whose endpoint fails the TLS handshake.
-    hints: ["`labctl certs show` lists each certificate with its state."]
+    hints:
+      - Give `endpoint health` the three TLS flags of the last step, and all endpoints. Look for `x509` in its errors.
     solve:
-      - labctl certs show
+      - fails: etcdctl --endpoints {endpoints} --cacert "{certs}/ca.pem" --cert "{certs}/client-root.pem" --key "{certs}/client-root.key" endpoint health
       - answer: turtle2
     alternative:
-      - fails: etcdctl --endpoints {endpoints} --cacert "{certs}/ca.pem" --cert "{certs}/client-root.pem" --key "{certs}/client-root.key" endpoint health
+      - labctl certs show
       - answer: turtle2
     wrong: [answer: turtle1]
   - name: rotate
@@ -52,14 +54,21 @@ steps:
         else: Every server and peer certificate should be valid for at least 30 more days.
       - now: { healthy: 3 }
         else: All three members should be healthy.
-    hints: ["Without names, `labctl certs renew` renews all certificates."]
+    hints:
+      - Without names, `labctl certs renew` renews all certificates.
+      - |
+        This command reaches the goal:
+
+        * `labctl certs renew`
     solve:
       - labctl certs renew
-      - etcdctl --endpoints {endpoints} --cacert "{certs}/ca.pem" --cert "{certs}/client-root.pem" --key "{certs}/client-root.key" endpoint health
     alternative:
       - labctl certs renew turtle1 turtle2 turtle3 --days 90
       - etcdctl --endpoints {turtle2} --cacert "{certs}/ca.pem" --cert "{certs}/client-root.pem" --key "{certs}/client-root.key" get greeting
     wrong: [labctl certs renew turtle2-server]
+    near-miss:
+      # The server certificates are renewed, and the peer certificates still expire in three days.
+      - labctl certs renew turtle1-server turtle2-server turtle3-server
 why: >-
   Certificates that were issued together expire together, so replication does not protect you. Monitor
   the days that are left, and rotate server, peer and client certificates well before.

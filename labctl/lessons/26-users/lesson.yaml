@@ -51,12 +51,20 @@ steps:
         else: alice should not be able to read app-config, which is not under app/.
       - now: { denied: "alice:wonderland write app-config" }
         else: alice should not be able to write app-config, which is not under app/.
-    hints: ["Without `--prefix`, a permission covers only the one key `app/`."]
+    hints:
+      - Without `--prefix`, a permission covers only the one key `app/`.
+      - |
+        These commands reach the goal:
+
+        * `etcdctl --user root:secret role add app`
+        * `etcdctl --user root:secret role grant-permission app readwrite app/ --prefix`
+        * `etcdctl --user root:secret user add alice:wonderland`
+        * `etcdctl --user root:secret user grant-role alice app`
     solve:
-      - etcdctl --endpoints {turtle1} --user root:secret role add app
-      - etcdctl --endpoints {turtle1} --user root:secret role grant-permission app readwrite app/ --prefix
-      - etcdctl --endpoints {turtle1} --user root:secret user add alice:wonderland
-      - etcdctl --endpoints {turtle1} --user root:secret user grant-role alice app
+      - etcdctl --user root:secret role add app
+      - etcdctl --user root:secret role grant-permission app readwrite app/ --prefix
+      - etcdctl --user root:secret user add alice:wonderland
+      - etcdctl --user root:secret user grant-role alice app
     alternative:
       - etcdctl --endpoints {turtle2} --user root:secret user add alice:wonderland
       - etcdctl --endpoints {turtle2} --user root:secret role add shop

@@ -1,8 +1,9 @@
 title: Diagnose from metrics
-goal: You can find leader changes, a watch leak and an isolated member in Prometheus metrics.
+goal: You can find leader changes, a slow disk and an isolated member in Prometheus metrics.
 track: Operate etcd
 minutes: 12
 crash-detection: timeout
+hide-causes: true
 after: quorum
 learn:
   changes: { metric: etcd_server_leader_changes_seen_total, node: turtle1 }
@@ -27,23 +28,50 @@ steps:
       - until: { leader: turtle3, healthy: 3, logs: equal }
       - answer: "{changes}"
     wrong: [answer: "0"]
-  - name: watches
+  - name: slow-disk
+    needs: [disk-faults]
     before:
-      - background: etcdctl --endpoints {turtle3} watch jobs/1
-      - background: etcdctl --endpoints {turtle3} watch jobs/2
-      - until: { node: turtle3, metric: etcd_debugging_mvcc_watcher_total, amount: at least 2 }
-    question: { ask: "Which member has the most watchers?", choices: [turtle1, turtle2, turtle3] }
+      - labctl fault add disk-slow turtle3 200ms
+      - { overwrite: greeting, times: 30 }
+      - labctl ctl --endpoints {turtle3} put greeting hello
+      - labctl ctl --endpoints {turtle3} put greeting hello
+      - labctl ctl --endpoints {turtle3} put greeting hello
+      - labctl ctl --endpoints {turtle3} put greeting hello
+    predict:
+      ask: One follower has a slow disk. Which writes become slow?
+      answers: [all of them, those sent to that follower, none]
+      right: those sent to that follower
+      because: >-
+        The leader and the other follower are a quorum. But a member responds only after it has applied the write
+        itself. If the leader's disk were slow, you would first run `etcdctl move-leader ID`.
+    question: { ask: "Which member has the slow disk?", choices: [turtle1, turtle2, turtle3] }
     check:
       - once: { answered: turtle3 }
-        else: Compare the number of watchers of all three members.
-    hints: ["Each member reports only its own clients. An open `labctl view` adds one watcher."]
+        else: Name the member whose fsyncs take the longest.
+      - now: { slow-disks: none, healthy: 3 }
+        else: Repair that member's disk, and keep all three running.
+    hints:
+      - 'Read that histogram at each member. Look at the buckets above `le="0.128"`.'
+      - |
+        These commands reach the goal:
+
+        * `curl -s {turtle3}/metrics | grep wal_fsync_duration`
+        * `labctl fault heal disk-slow turtle3`
     solve:
-      - curl -s {turtle3}/metrics | grep mvcc_watcher_total
+      - curl -s {turtle3}/metrics | grep wal_fsync_duration
       - answer: turtle3
+      - labctl fault heal disk-slow turtle3
     alternative:
-      - curl -s {turtle3}/metrics | grep watch_stream_total
+      - time etcdctl --endpoints {turtle3} put greeting again
+      - labctl fault heal disk-slow turtle3
       - answer: turtle3
-    wrong: [answer: turtle1]
+    wrong:
+      - labctl fault heal disk-slow turtle2
+      - answer: turtle2
+    near-miss:
+      # A hidden fault is healed only by its kind and its node.
+      - answer: turtle3
+      - labctl fault heal --all
   - name: no-leader
     before:
       - labctl fault add isolate turtle2
@@ -60,16 +88,16 @@ steps:
       - now: { metric: etcd_server_has_leader, amount: 1, running: 3 }
         else: Repair the network, so that every member has a leader.
     hints:
-      - Read that gauge at each member. `labctl fault heal` repairs a network.
+      - Read that gauge at each member. The kind of this fault is `isolate`.
       - |
         These commands reach the goal:
 
         * `curl -s {turtle2}/metrics | grep server_has_leader`
-        * `labctl fault heal --all`
+        * `labctl fault heal isolate turtle2`
     solve:
       - curl -s {turtle2}/metrics | grep server_has_leader
       - answer: turtle2
-      - labctl fault heal --all
+      - labctl fault heal isolate turtle2
     alternative:
       - fails: etcdctl --endpoints {endpoints} --command-timeout 2s endpoint health
       - labctl fault heal isolate turtle2

@@ -16,13 +16,24 @@ steps:
     check:
       - now: { healthy: 3, snapshots: at least 1 }
         else: Begin with three healthy members, and a snapshot in `{scratch}`.
-    hints: ["`snapshot save` takes exactly one endpoint."]
+    hints:
+      - "`snapshot save` takes exactly one endpoint."
+      - |
+        These commands reach the goal:
+
+        * `etcdctl endpoint status -w table`
+        * `labctl ctl --endpoints {turtle1} snapshot save "{scratch}/before.db"`
     solve:
-      - etcdctl --endpoints {turtle1} snapshot save "{scratch}/before.db"
+      - etcdctl endpoint status -w table
+      - labctl ctl --endpoints {turtle1} snapshot save "{scratch}/before.db"
     alternative:
       - etcdctl --endpoints {turtle3} snapshot save {scratch}/old-version.db
     wrong:
       - etcdctl --endpoints {endpoints} endpoint health
+    near-miss:
+      # The snapshot is saved, but a member is down.
+      - etcdctl --endpoints {turtle1} snapshot save "{scratch}/before.db"
+      - labctl stop turtle3
   - name: first
     predict:
       ask: One of three members runs the new version. Which is the cluster version?
@@ -48,7 +59,13 @@ steps:
         else: All three members should run etcd {newer-version}, and be healthy.
       - never: { running: at most 1 }
         else: Two members were down together, so the cluster lost its quorum.
-    hints: ["`endpoint status -w table` shows the version of each member."]
+    hints:
+      - "`endpoint status -w table` shows the version of each member, and who leads."
+      - |
+        These commands reach the goal:
+
+        * `labctl restart turtle2 --binary "{newer-etcd}"`
+        * `labctl restart turtle1 --binary "{newer-etcd}"`
     solve:
       - labctl restart turtle2 --binary "{newer-etcd}"
       - labctl restart turtle1 --binary "{newer-etcd}"
@@ -57,6 +74,9 @@ steps:
       - etcdctl --endpoints {endpoints} endpoint status -w table
     wrong:
       - labctl restart turtle3 --binary {newer-etcd}
+    near-miss:
+      # The leader keeps the old version.
+      - labctl restart turtle2 --binary "{newer-etcd}"
   - name: back
     predict:
       ask: The cluster version is now the new one. Can a member simply start with the old program?
@@ -68,7 +88,13 @@ steps:
         else: All three members should run etcd {older-version} again, and be healthy.
       - never: { running: at most 1 }
         else: Two members were down together, so the cluster lost its quorum.
-    hints: ["Enable the downgrade before you restart a member."]
+    hints:
+      - Enable the downgrade before you restart a member. Without a name, `labctl restart` takes all members in turn.
+      - |
+        These commands reach the goal:
+
+        * `labctl ctl downgrade enable {older-version}`
+        * `labctl restart --binary "{older-etcd}"`
     solve:
       - labctl ctl downgrade enable {older-version}
       - labctl restart --binary "{older-etcd}"
@@ -79,6 +105,9 @@ steps:
       - labctl restart turtle1 turtle3 --binary {older-etcd}
     wrong:
       - fails: labctl restart --binary {older-etcd}
+    near-miss:
+      # The downgrade is announced, but not carried out.
+      - labctl ctl downgrade enable {older-version}
 why: >-
   Change one member at a time, and one minor version at a time. Before 3.6, turn the v2 API off. Once the
   cluster version has risen, the way back is `downgrade enable` and another rolling restart, which keeps

@@ -3,6 +3,7 @@ goal: You can repair two faults at once with etcd's own tools, without instructi
 track: Operate etcd
 minutes: 15
 crash-detection: timeout
+hide-causes: true
 after: replace-member
 start:
   nodes: 3
@@ -19,12 +20,14 @@ steps:
       right: "yes"
       because: A snapshot only reads one member's database, so take it before any repair.
     check:
+      - never: { shortcut: used }
+        else: labctl has done the replacement of a member for you, and at work there is no labctl. Use `etcdctl member`.
       - never: { key: report, value: none }
         else: The key report was deleted.
       - now: { key: greeting, value: hello }
         else: The key greeting has to keep its value, hello.
       - now: { snapshots: at least 1 }
-        else: There is no complete snapshot in `{scratch}`.
+        else: There is no complete snapshot. Save it as `{scratch}/before.db`.
       - now: { alarm: none }
         else: An alarm is active.
       - now: { voters: 3, healthy: 3 }
@@ -35,6 +38,7 @@ steps:
       - Look at the status of each endpoint, and at the alarms.
       - Space comes back in three steps, and the second is needed at each member.
       - A member that has lost its disk is removed, and added again as a learner.
+      - A node that was started before it was added has an old member ID. `labctl fault add wipe NODE --force` empties its disk.
     solve:
       - etcdctl --endpoints {turtle1} snapshot save "{scratch}/before.db"
       - etcdctl --endpoints {turtle1} compaction --physical {store-revision}
@@ -50,17 +54,18 @@ steps:
       - etcdctl --endpoints {turtle2} compaction --physical {store-revision}
       - etcdctl --endpoints {turtle2},{turtle1} defrag
       - etcdctl --endpoints {turtle2} alarm disarm
-      - labctl replace turtle3
+      - etcdctl --endpoints {turtle2} member remove {turtle3.id}
+      - etcdctl --endpoints {turtle2} member add turtle3 --peer-urls {turtle3.peer}
+      - labctl start turtle3
       - labctl ctl put repaired yes
     wrong:
       - fails: etcdctl --endpoints {turtle1} put repaired yes
     near-miss:
-      # The cluster is repaired, but a key was deleted.
+      # The cluster is repaired, but by labctl's shortcut.
       - labctl ctl --endpoints {turtle1} snapshot save "{scratch}/before.db"
-      - labctl ctl --endpoints {turtle1} del greeting
       - labctl ctl --endpoints {turtle1} compaction --physical {store-revision}
       - labctl ctl --endpoints {turtle1},{turtle2} defrag
       - labctl ctl --endpoints {turtle1} alarm disarm
-      - labctl replace turtle3
+      - labctl fault heal wipe turtle3
       - labctl ctl put repaired yes
 why: Save first, free the space before a new member has to copy it, and change the membership last.

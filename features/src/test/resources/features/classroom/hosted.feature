@@ -46,9 +46,10 @@ Feature: A class from one link
     And the participant types "labctl lesson start backup"
     And the participant types the commands of step 1
     And the participant goes on
-    And the participant types the commands of step 2
+    And the participant types "labctl lesson hint; labctl lesson hint; labctl lesson hint; labctl lesson hint"
+    And the participant types the commands in the hints
     And the participant goes on
-    And the participant types the commands of step 3
+    And the participant types "etcdctl get orders/ --prefix -w fields"
     And the participant answers with what matches "\"Revision\" : ([0-9]+)"
     Then the participant reads "The lesson is done."
     And the tab is closed

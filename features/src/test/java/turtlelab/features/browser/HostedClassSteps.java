@@ -114,6 +114,12 @@ public final class HostedClassSteps {
         page.text("#lesson .command > code").lines().forEach(this::types);
     }
 
+    @When("the participant types the commands in the hints")
+    public void typesHints() {
+        page.await("a hint has commands", () -> page.count("#hints .command") > 0);
+        page.text("#hints .command > code").lines().forEach(this::types);
+    }
+
     @When("the participant answers with what matches {string}")
     public void answers(String pattern) {
         var found = Pattern.compile(pattern)

@@ -16,7 +16,12 @@ public final class LessonSteps {
     @When("she picks {string} from the list")
     public void picks(String name) {
         page().press("Lessons");
-        page().click("#tracks button[title='" + name + "']", 0);
+        var button = "button[title='" + name + "']";
+        page().await("the list is drawn", () -> page().count("#tracks button") > 0);
+        if (page().count("#tracks " + button) == 0) {
+            page().click("#course-list summary", 0);
+        }
+        page().click(".tracks " + button, 0);
     }
 
     @When("she agrees to replace the lab, warned that it {string}")

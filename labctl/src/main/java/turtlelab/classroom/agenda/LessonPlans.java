@@ -36,13 +36,15 @@ public final class LessonPlans {
 
     public static LessonOutline outline(Lesson lesson) {
         var questions = new HashMap<Integer, LessonOutline.Question>();
+        var graded = new HashMap<Integer, String>();
         for (int i = 1; i <= lesson.steps().size(); i++) {
             int step = i;
             lesson.step(step)
                     .predict()
                     .map(it -> new LessonOutline.Question(it.ask(), it.answers(), it.right()))
                     .ifPresent(it -> questions.put(step, it));
+            lesson.step(step).question().ifPresent(it -> graded.put(step, it.ask()));
         }
-        return new LessonOutline(lesson.minutes(), lesson.steps().size(), questions);
+        return new LessonOutline(lesson.minutes(), lesson.steps().size(), questions, graded);
     }
 }

@@ -3,6 +3,7 @@ package turtlelab.labctl.doctor;
 import java.util.ArrayList;
 import java.util.List;
 import turtlelab.drivers.api.NodeSpec;
+import turtlelab.labctl.fault.FaultDiagnosis;
 import turtlelab.labctl.lab.EndpointOwner;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.diagnosis.Cause;
@@ -51,7 +52,13 @@ record NodeChecks(LiveLab lab) {
                         && diagnosis.findings().stream()
                                 .noneMatch(it -> it.isProblem() && it.concerns(report.node()))) {
                     findings.add(Diagnostic.ok(report.node().name() + ": healthy"));
+                } else if (lab.folder().hidesCauses()) {
+                    var what = report.node().name() + ": " + report.health();
+                    findings.add(Diagnostic.problem(what, FaultDiagnosis.LEFT_TO_PARTICIPANT));
                 }
+            }
+            if (lab.folder().hidesCauses()) {
+                findings.add(Diagnostic.note("disks, certificates and data are not examined in this lesson", ""));
             }
             findings.addAll(diagnosis.checks());
             for (var it : diagnosis.findings()) {

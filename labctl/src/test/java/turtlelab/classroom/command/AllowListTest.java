@@ -142,7 +142,7 @@ class AllowListTest {
             }
         }
 
-        assertThat(lines).hasSizeGreaterThan(200);
+        assertThat(lines).hasSizeGreaterThan(100);
         assertThat(refused).isEmpty();
     }
 

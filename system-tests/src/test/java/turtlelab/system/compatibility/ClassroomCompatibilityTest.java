@@ -55,7 +55,7 @@ class ClassroomCompatibilityTest {
         var closed = Instant.ofEpochMilli(
                 Json.read(Files.readAllLines(file).getFirst()).path("written").asLong());
         var store = RosterStore.in(new PrivateJsonFile(file));
-        var lessons = Map.of("stale-read", new LessonOutline(15, 2, Map.of()));
+        var lessons = Map.of("stale-read", new LessonOutline(15, 2, Map.of(), Map.of()));
 
         var roster = new RoomRoster(store, lessons, List.of(), InstantSource.fixed(closed), new SplittableRandom(1));
 

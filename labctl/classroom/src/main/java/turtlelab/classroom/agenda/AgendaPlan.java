@@ -1,13 +1,10 @@
 package turtlelab.classroom.agenda;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.LocalTime;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import turtlelab.classroom.incident.run.IncidentLauncher;
@@ -22,6 +19,7 @@ import turtlelab.classroom.lesson.format.RawLesson;
 import turtlelab.classroom.lesson.run.LessonPrograms;
 import turtlelab.classroom.room.roster.AgendaRow;
 import turtlelab.classroom.room.roster.RoomOffer;
+import turtlelab.classroom.store.BuiltInAgendas;
 import turtlelab.classroom.store.BuiltInLessons;
 import turtlelab.classroom.store.LessonTarget;
 import turtlelab.common.base.DecodedText;
@@ -36,7 +34,6 @@ import turtlelab.labctl.lab.ProgramLocator;
  * @param text the agenda's file
  */
 public record AgendaPlan(Agenda agenda, String text, Optional<Path> pack, List<Entry> entries) {
-    private static final List<String> BUILT_IN = List.of("half-day", "full-day");
     private static final int RANDOM_MINUTES = 30;
 
     /**
@@ -88,8 +85,8 @@ public record AgendaPlan(Agenda agenda, String text, Optional<Path> pack, List<E
     public static AgendaPlan load(String name, Path folder, ProgramLocator programs) {
         var file = folder.resolve(name);
         try {
-            var text = BUILT_IN.contains(name)
-                    ? readBuiltIn(name)
+            var text = BuiltInAgendas.NAMES.contains(name)
+                    ? BuiltInAgendas.read(name)
                     : DecodedText.read(file).text();
             var agenda = AgendaParser.parse(name, text);
             var pack = agenda.pack().map(file::resolveSibling);
@@ -112,12 +109,6 @@ public record AgendaPlan(Agenda agenda, String text, Optional<Path> pack, List<E
         }
     }
 
-    private static String readBuiltIn(String name) throws IOException {
-        try (var file = Objects.requireNonNull(AgendaPlan.class.getResourceAsStream(name + ".yaml"))) {
-            return new String(file.readAllBytes(), UTF_8);
-        }
-    }
-
     private static Entry lookUp(Agenda.Item item, LocalTime time, LessonCatalog pack, ProgramLocator programs) {
         if (item.kind().equals(RoomOffer.TALK) || item.kind().equals(RoomOffer.BREAK)) {
             return new Entry(time, item.minutes().orElseThrow(), item, List.of(), pack, false);
@@ -128,16 +119,9 @@ public record AgendaPlan(Agenda agenda, String text, Optional<Path> pack, List<E
         var source = isOwn ? own : isIncident ? BuiltInLessons.incidents(programs) : BuiltInLessons.of(programs);
         if (isIncident && item.name().equals(Agenda.RANDOM)) {
             return new Entry(
-                    time,
-                    item.minutes().orElse(RANDOM_MINUTES),
-                    item,
-                    source.sources().stream()
-                            .filter(it -> suitsEngine(it, item))
-                            .toList(),
-                    source,
-                    false);
+                    time, item.minutes().orElse(RANDOM_MINUTES), item, listDrawable(item, source), source, false);
         }
-        var found = source.find(item.name()).orElseThrow(() -> unknown(item));
+        var found = source.find(item.name()).orElseThrow(() -> unknown(item.kind(), item.name()));
         if (isOwn) {
             LessonCommands.validate(found);
         }
@@ -145,15 +129,29 @@ public record AgendaPlan(Agenda agenda, String text, Optional<Path> pack, List<E
         return new Entry(time, item.minutes().orElse(lesson.minutes()), item, List.of(found), source, isOwn);
     }
 
+    private static List<RawLesson> listDrawable(Agenda.Item item, LessonCatalog incidents) {
+        if (item.among().isEmpty()) {
+            return incidents.sources().stream()
+                    .filter(it -> suitsEngine(it, item))
+                    .toList();
+        }
+        var named = new ArrayList<RawLesson>();
+        for (var name : item.among()) {
+            var mistake = "'among' names '%s', which is no built-in incident: see `labctl incident list`";
+            named.add(incidents.find(name).orElseThrow(() -> LabException.invalid(mistake.formatted(name))));
+        }
+        return named;
+    }
+
     private static boolean suitsEngine(RawLesson incident, Agenda.Item item) {
         return !item.engine().startsWith("etcd")
                 || !incident.parseIncident().lesson().needs().contains(LessonRequirement.TURTLED);
     }
 
-    private static LabException unknown(Agenda.Item item) {
+    private static LabException unknown(String kind, String name) {
         return LabException.invalid(
                 "the agenda names the %s '%s', which is neither built in nor in its pack: see `labctl %s list`"
-                        .formatted(item.kind(), item.name(), item.kind()));
+                        .formatted(kind, name, kind));
     }
 
     /** The rows for a room. The seed decides its random incidents. */

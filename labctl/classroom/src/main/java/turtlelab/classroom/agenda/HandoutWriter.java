@@ -50,6 +50,9 @@ td, th { padding: 0.1em 1.5em 0.1em 0; text-align: left; } pre { white-space: pr
             Words in capitals, such as TURTLE1, stand for values of your own lab.
             """;
 
+    /** The title of the talk for which the trainer's copy has notes. */
+    private static final String OPENING_TALK = "Why a cluster needs consensus";
+
     /** A placeholder without a value is written in capitals. */
     private static final LessonPlaceholders CAPITALS =
             new LessonPlaceholders(ObservedLab.NOTHING, Map.of("etcdutl", "etcdutl"));
@@ -60,6 +63,11 @@ td, th { padding: 0.1em 1.5em 0.1em 0; text-align: left; } pre { white-space: pr
         // The summaries answer the predictions, so they come last.
         var summaries = new StringBuilder(toHtml(List.of("## Summaries")));
         for (var entry : plan.entries()) {
+            if (hasAnswers
+                    && entry.item().kind().equals("talk")
+                    && entry.title().equals(OPENING_TALK)) {
+                body.append(toHtml(List.of(readResource("opening-talk.md"))));
+            }
             for (var exercise : entry.exercises()) {
                 if (!exercise.isIncident()) {
                     var lesson = exercise.parse();
@@ -71,7 +79,7 @@ td, th { padding: 0.1em 1.5em 0.1em 0; text-align: left; } pre { white-space: pr
                 }
             }
         }
-        body.append(summaries).append(toHtml(List.of(readCommandSheet())));
+        body.append(summaries).append(toHtml(List.of(readResource("command-sheet.md"))));
         return PAGE.formatted(HtmlEscapers.htmlEscaper().escape(title), body);
     }
 
@@ -80,9 +88,9 @@ td, th { padding: 0.1em 1.5em 0.1em 0; text-align: left; } pre { white-space: pr
         return parts.stream().map(CAPITALS::expand).map(MarkdownHtml::of).collect(Collectors.joining("\n"));
     }
 
-    private static String readCommandSheet() {
-        try (var sheet = Objects.requireNonNull(HandoutWriter.class.getResourceAsStream("command-sheet.md"))) {
-            return new String(sheet.readAllBytes(), UTF_8);
+    private static String readResource(String name) {
+        try (var file = Objects.requireNonNull(HandoutWriter.class.getResourceAsStream(name))) {
+            return new String(file.readAllBytes(), UTF_8);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -209,7 +209,9 @@ public record AllowList(CommandProfile profile, LessonScope scope) {
 
     /** The command as it is typed: both APIs are etcdctl. */
     static String typedName(String name) {
-        return name.replaceFirst("^v[23]", "etcdctl").replaceFirst("^box ", "");
+        return name.replace("v3 snapshot restore", "etcdutl snapshot restore")
+                .replaceFirst("^v[23]", "etcdctl")
+                .replaceFirst("^box ", "");
     }
 
     private List<String> resolveFiles(List<String> typed, ParsedCommand command) {
@@ -247,6 +249,6 @@ public record AllowList(CommandProfile profile, LessonScope scope) {
     private String resolve(String file) {
         return file.startsWith("/") || file.startsWith(scope.scratch())
                 ? file
-                : scope.scratch() + "/" + file.replaceFirst("^\\./", "");
+                : scope.scratch() + "/" + file.replaceAll("^\\./|/$", "");
     }
 }

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 
 /** A program that the command box imitates. Its flags are read as getopt reads them, and the allow list checks them. */
 public enum BoxTool {
+    BASE64(""),
     CAT(""),
     CLEAR(""),
     CURL("XdH"),
@@ -20,6 +21,7 @@ public enum BoxTool {
     GREP("eA"),
     HEAD("n"),
     HELP(""),
+    HEXDUMP(""),
     LS(""),
     PRINTF(""),
     RM(""),
@@ -36,6 +38,8 @@ public enum BoxTool {
             "-d",
             "--header",
             "-H",
+            "--decode",
+            "-d",
             "--silent",
             "-s",
             "--location",
@@ -53,7 +57,7 @@ public enum BoxTool {
 
     /** Whether it turns the lines of its input into other lines. */
     public boolean isFilter() {
-        return this == GREP || this == HEAD || this == TAIL || this == WC;
+        return this == GREP || this == HEAD || this == TAIL || this == WC || this == BASE64;
     }
 
     ParsedCommand parse(List<String> arguments) {

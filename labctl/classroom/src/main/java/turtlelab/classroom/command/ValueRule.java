@@ -129,7 +129,10 @@ enum ValueRule {
             case HOST -> checkHost(value, scope);
             case LOCAL -> require(value.equals("local"), what + " can only be local here");
             case TEST_DOMAIN -> require(value.endsWith(".test"), what + " must end in .test here");
-            case FORMAT -> require(value.matches("[a-z]+"), what + " takes a format such as json here");
+            case FORMAT ->
+                require(
+                        value.matches("[a-z]+|(jsonpath|custom-columns)=.*"),
+                        what + " takes a format such as json here");
             case API_PATH ->
                 require(
                         value.matches("/api/v1/namespaces/[a-z-]+/(configmaps|secrets)[\\w?=&/-]*"),

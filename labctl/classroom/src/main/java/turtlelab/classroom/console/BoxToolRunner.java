@@ -2,6 +2,7 @@ package turtlelab.classroom.console;
 
 import java.io.IOException;
 import java.io.PrintStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -20,11 +21,12 @@ import turtlelab.common.http.SimpleHttp;
  * @param exported the box's variables, which {@code export} and {@code unset} change
  */
 record BoxToolRunner(ExerciseTools tools, AllowList allowList, Map<String, String> exported) {
+    private static final String CERTS = "certs";
     private static final String HELP = """
             This box acts on your own lab. It is no shell, but it understands these:
               labctl, etcdctl, etcdutl, kubectl    Tab completes, and `etcdctl help` lists the commands
               curl URL [-X POST -d JSON -H TEXT]   /health, /metrics and the JSON gateway of your nodes
-              ... | grep [-icnovEF] [-A N] TEXT    also head -n N, tail -n N and wc [-lwc]
+              ... | grep [-icnovEF] [-A N] TEXT    also head, tail, wc, base64 -d and hexdump -C
               ls, cat FILE, rm [-r] FILE           your files; > FILE and < FILE redirect
               export ETCDCTL_USER=root:secret      also etcdctl's other variables, and unset
               echo, printf, <<EOF                  input for a command; or type it on the next lines
@@ -44,11 +46,10 @@ record BoxToolRunner(ExerciseTools tools, AllowList allowList, Map<String, Strin
             case UNSET -> operands.forEach(exported::remove);
             case CURL -> out.print(tools.send(toRequest(command)));
             case RM -> ScratchFiles.remove(command);
-            case LS -> {
-                tools.createScratch();
-                ScratchFiles.list(Path.of(operands.isEmpty() ? allowList.scope().scratch() : operands.getFirst()), out);
-            }
-            case CAT, GREP, HEAD, TAIL, WC -> {
+            case LS -> list(operands, out);
+            case HEXDUMP -> throw new RefusedLineException("hexdump reads a command's output here: add | hexdump -C");
+            case BASE64, CAT, GREP, HEAD, TAIL, WC -> {
+                tools.copyOrderLog();
                 var files = filesOf(tool, command);
                 out.print(files.isEmpty() ? input : "");
                 for (var file : files) {
@@ -56,6 +57,19 @@ record BoxToolRunner(ExerciseTools tools, AllowList allowList, Map<String, Strin
                 }
             }
         }
+    }
+
+    /** The certificates are not in the seat's folder, but commands name them as if they were. */
+    private void list(List<String> operands, PrintStream out) throws IOException {
+        tools.createScratch();
+        tools.copyOrderLog();
+        var scratch = Path.of(allowList.scope().scratch());
+        var certs = Path.of(allowList.scope().certs());
+        var path = operands.isEmpty() ? scratch : Path.of(operands.getFirst());
+        if (Files.exists(certs) && path.equals(scratch)) {
+            out.println(CERTS + "/");
+        }
+        ScratchFiles.list(Files.exists(certs) && path.equals(scratch.resolve(CERTS)) ? certs : path, out);
     }
 
     static List<String> filesOf(BoxTool tool, ParsedCommand command) {

@@ -2,6 +2,7 @@ package turtlelab.classroom.console;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.common.io.BaseEncoding;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashMap;
@@ -15,7 +16,7 @@ import turtlelab.classroom.command.ParsedCommand;
 import turtlelab.classroom.command.RefusedLineException;
 import turtlelab.common.base.Clock;
 
-/** The command box's head, tail and wc. */
+/** The command box's head, tail, wc and base64. */
 final class LineFilters {
     private LineFilters() {}
 
@@ -23,6 +24,7 @@ final class LineFilters {
     static LineSink of(ParsedCommand command, LineSink next) {
         return switch (command.name()) {
             case "box grep" -> new GrepFilter(command, next, Clock.SYSTEM);
+            case "box base64" -> new Base64Decoder(next);
             case "box head" -> new Head(new AtomicInteger(count(command, "n", 10)), next);
             case "box tail" -> new Tail(count(command, "n", 10), new ArrayDeque<>(), next);
             default -> new WordCount(command.flags().keySet(), next);
@@ -43,6 +45,23 @@ final class LineFilters {
             if (left.getAndDecrement() > 0) {
                 next.accept(line);
             }
+        }
+
+        @Override
+        public boolean finish() {
+            return next.finish();
+        }
+    }
+
+    private record Base64Decoder(LineSink next) implements LineSink {
+        @Override
+        public void accept(String line) {
+            if (!BaseEncoding.base64().canDecode(line.strip())) {
+                throw new RefusedLineException("base64: invalid input");
+            }
+            new String(BaseEncoding.base64().decode(line.strip()), UTF_8)
+                    .lines()
+                    .forEach(next::accept);
         }
 
         @Override

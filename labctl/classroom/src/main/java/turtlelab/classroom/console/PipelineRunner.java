@@ -56,11 +56,12 @@ final class PipelineRunner {
         if (!isFilter(first)) {
             stages.removeFirst();
         }
+        boolean isHexDump = removeHexDump(stages);
         var sink = chain(stages, file.isEmpty() ? screen : line -> keep(line, kept), first);
         var output = new LineStream(sink);
         var errors = typed.redirects().containsKey("2>&1") ? output : new LineStream(screen);
         int exit;
-        try (var out = new PrintStream(output, true, UTF_8);
+        try (var out = new PrintStream(isHexDump ? new HexDumpStream(output) : output, true, UTF_8);
                 var err = new PrintStream(errors, true, UTF_8)) {
             exit = runStage(first, input, out, err);
         }
@@ -76,6 +77,16 @@ final class PipelineRunner {
         return exit == ExitCodes.OK && hasFailed ? 1 : exit;
     }
 
+    /** Removes a hexdump that directly follows the command, and returns whether there was one. */
+    private boolean removeHexDump(Deque<List<String>> filters) {
+        if (filters.isEmpty() || !filters.getFirst().getFirst().equals(BoxTool.HEXDUMP.toString())) {
+            return false;
+        }
+        var words = filters.removeFirst();
+        var _ = allowList.checkTool(BoxTool.HEXDUMP, words.subList(1, words.size()));
+        return true;
+    }
+
     private static void keep(String line, StringBuilder kept) {
         if (kept.append(line).append('\n').length() > ScratchFiles.MAX_BYTES) {
             throw new RefusedLineException("the output is too large for a file");
@@ -88,7 +99,9 @@ final class PipelineRunner {
         var input = file == null ? typed.input() : capture(List.of("cat", "--", file), "");
         boolean hasSource = stages.size() > 1
                 && stages.getFirst().getFirst().matches("echo|printf|cat")
-                && !isFilter(typed.stages().get(1));
+                && BoxTool.named(typed.stages().get(1).getFirst())
+                        .filter(it -> it.isFilter() || it == BoxTool.HEXDUMP)
+                        .isEmpty();
         return hasSource ? capture(stages.removeFirst(), input) : input;
     }
 
@@ -112,8 +125,9 @@ final class PipelineRunner {
         for (var words : filters.reversed()) {
             var tool = BoxTool.named(words.getFirst())
                     .filter(BoxTool::isFilter)
-                    .orElseThrow(() ->
-                            new RefusedLineException("only grep, head, tail and wc can read a command's output here"));
+                    .orElseThrow(() -> new RefusedLineException(
+                            "only grep, head, tail, wc and base64 can read a command's output here,"
+                                    + " and hexdump as the first of them"));
             var command = allowList.checkTool(tool, words.subList(1, words.size()));
             if (!words.equals(first) && !BoxToolRunner.filesOf(tool, command).isEmpty()) {
                 throw new RefusedLineException(tool + " takes no file after a pipe: put text with spaces in quotes");

@@ -9,17 +9,20 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import turtlelab.classroom.command.AllowList;
 import turtlelab.classroom.command.CommandProfile;
 import turtlelab.classroom.command.CommandTrait;
 import turtlelab.classroom.command.LabWorkspace;
 import turtlelab.classroom.command.ParsedCommand;
 import turtlelab.classroom.command.RefusedLineException;
+import turtlelab.classroom.command.ShortPaths;
 import turtlelab.classroom.lesson.LessonLine;
 import turtlelab.classroom.lesson.format.InvalidLessonException;
 import turtlelab.classroom.lesson.run.ExerciseTools;
@@ -42,9 +45,18 @@ public record TypedCommandRunner(LabWorkspace workspace, CommandGate gate) {
 
     private static final Set<String> ENDPOINT_FLAGS = Set.of("endpoints", "endpoint", "peers");
 
+    /** etcdctl's snapshot commands ignore these, and guides pass them. etcdutl would reject them. */
+    private static final Set<String> CONNECTION_FLAGS = Set.of("endpoints", "cacert", "cert", "key", "user");
+
     /** Runs the labctl command of a page's button under the same policy. */
     public int runAction(List<String> args, PrintStream out) throws InterruptedException {
         return guard(out::println, () -> execute(new LessonLine.Run(args, false, ""), Map.of(), out, out));
+    }
+
+    /** Spells the files in a text as the participant would type them. */
+    public String shortenPaths(String text) {
+        var scope = tools().scope();
+        return ShortPaths.apply(text, scope.scratch(), scope.certs());
     }
 
     interface Work {
@@ -78,7 +90,13 @@ public record TypedCommandRunner(LabWorkspace workspace, CommandGate gate) {
         var scope = tools.scope();
         var lab = workspace.find();
         var typed = lab.map(it -> EndpointNames.resolve(run.args(), it)).orElse(run.args());
-        var allowed = new AllowList(CommandProfile.SEAT, scope).check(typed, run.input(), variables);
+        var defaults = lab.map(it -> findRestoreDefaults(typed, variables, it)).orElse(List.of());
+        var completed = Stream.concat(typed.stream(), defaults.stream()).toList();
+        var allowed = new AllowList(CommandProfile.SEAT, scope).check(completed, run.input(), variables);
+        if (!defaults.isEmpty()) {
+            err.println("The default peer URL, localhost:2380, is outside your lab, so the box adds: "
+                    + String.join(" ", defaults));
+        }
         var command = allowed.command();
         if (command.name().equals("labctl lesson next") && !command.flags().containsKey("help")) {
             var planned = tools.findLessonAtEnd().flatMap(gate::findNextOnAgenda);
@@ -106,6 +124,15 @@ public record TypedCommandRunner(LabWorkspace workspace, CommandGate gate) {
         boolean startsNodes = command.has(CommandTrait.STARTS_NODES)
                 || (command.name().equals("labctl lesson next") && tools.nextCreatesLab());
         return gate.pass(command, startsNodes, () -> ShutdownHook.callEmbedded(() -> call(allowed, session)));
+    }
+
+    private static List<String> findRestoreDefaults(List<String> args, Map<String, String> variables, LiveLab lab) {
+        if (!args.contains("restore")) {
+            return List.of();
+        }
+        var peerUrls = new LinkedHashMap<String, String>();
+        lab.spec().nodes().forEach(it -> peerUrls.put(it.name(), lab.urls(it).peer()));
+        return RestoreDefaults.findMissing(ParsedCommand.parse(args, variables), peerUrls);
     }
 
     private int call(AllowList.Allowed allowed, CliSession session) {
@@ -146,7 +173,11 @@ public record TypedCommandRunner(LabWorkspace workspace, CommandGate gate) {
         var args =
                 new ArrayList<>(List.of(command.name().replace("v3", "etcdutl").split(" ", -1)));
         args.addAll(command.operands());
-        command.flags().forEach((name, values) -> args.add("--" + name + "=" + values.getLast()));
+        command.flags().forEach((name, values) -> {
+            if (!CONNECTION_FLAGS.contains(name)) {
+                args.add("--" + name + "=" + values.getLast());
+            }
+        });
         return args;
     }
 

@@ -114,6 +114,22 @@ public sealed interface LabEvent {
     @JsonTypeName("metrics")
     record Metrics(String name, Optional<Double> fsyncMillis, long leaderChanges, long dbBytes) implements LabEvent {}
 
+    /**
+     * What an operator looks at besides the {@link Metrics}. A figure that could not be read is empty.
+     *
+     * @param alarm {@code none}, {@code NOSPACE} or {@code CORRUPT}
+     * @param certificateExpires when the first of its server and peer certificates does; empty without TLS
+     */
+    @JsonTypeName("figures")
+    record Figures(
+            String name,
+            Optional<Long> dbBytes,
+            Optional<Long> dbInUseBytes,
+            Optional<Long> quotaBytes,
+            Optional<String> alarm,
+            Optional<Long> certificateExpires)
+            implements LabEvent {}
+
     /** The cluster ID that a node reports, in hex. */
     @JsonTypeName("cluster")
     record Cluster(String name, String id) implements LabEvent {}
@@ -253,9 +269,19 @@ public sealed interface LabEvent {
     @JsonTypeName("order")
     record Order(long acknowledged, long millis) implements LabEvent {}
 
-    /** The built-in lessons and incidents, and the names of the completed lessons. */
+    /** The lessons and incidents, the names of the completed lessons, and the tracks of the course. */
     @JsonTypeName("course")
-    record Course(List<CourseItem> lessons, List<CourseItem> incidents, List<String> finished) implements LabEvent {}
+    record Course(
+            List<CourseItem> lessons,
+            List<CourseItem> incidents,
+            List<String> finished,
+
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+            List<CourseTrack> tracks)
+            implements LabEvent {}
+
+    /** A part of the course, with the names of its lessons. */
+    record CourseTrack(String title, List<String> lessons) {}
 
     /** A lesson or incident that can be started, with the file name of its pack unless it is built in. */
     record CourseItem(String name, String title, String track, int minutes, Optional<String> pack) {}

@@ -28,6 +28,11 @@ public record AttemptRecord(
         return new AttemptRecord(shift, millis, outages, steps, how, missing);
     }
 
+    /** The state that reports show. An attempt with lost writes was given up, although it keeps its other points. */
+    public State outcome() {
+        return lost > 0 ? State.GIVEN_UP : state;
+    }
+
     public int changes() {
         return (int) steps.stream().filter(this::counts).count();
     }

@@ -76,7 +76,7 @@ public record IncidentReport(AttemptRecord history) {
         if (!isOpen || !attempt.blind()) {
             json.put("name", attempt.name());
         }
-        json.put("state", history.state().name().toLowerCase(Locale.ROOT).replace('_', '-'));
+        json.put("state", history.outcome().name().toLowerCase(Locale.ROOT).replace('_', '-'));
         json.put("headline", incident.headline()).put("pager", incident.pager());
         json.put("seconds", history.millis() / 1000).put("steps", history.changes());
         json.put("parSeconds", incident.par().millis() / 1000);

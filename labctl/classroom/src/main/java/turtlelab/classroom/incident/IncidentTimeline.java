@@ -23,7 +23,7 @@ public record IncidentTimeline(AttemptRecord history) {
         history.steps().forEach(it -> all.add(of(it, first.equals(Optional.of(it)))));
         attempt.remarks().forEach(it -> all.add(of(it)));
         all.add(new Entry(
-                history.millis(), history.state() == AttemptRecord.State.GIVEN_UP ? "Given up." : "Finished."));
+                history.millis(), history.outcome() == AttemptRecord.State.GIVEN_UP ? "Given up." : "Finished."));
         return all.stream().sorted(Comparator.comparingLong(Entry::at)).toList();
     }
 

@@ -65,7 +65,7 @@ public record RepairVerdict(Optional<String> problem, List<ShopOrder> lost) {
         return problem.isEmpty() && lost.isEmpty();
     }
 
-    /** The state in which giving up leaves the attempt. A repair that has lost writes still counts as a repair. */
+    /** The state in which giving up leaves the attempt. A repair that has lost writes keeps its other points. */
     public AttemptRecord.State stateAfterGivingUp() {
         return problem.isEmpty() ? AttemptRecord.State.REPAIRED : AttemptRecord.State.GIVEN_UP;
     }

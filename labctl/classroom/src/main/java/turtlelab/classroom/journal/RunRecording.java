@@ -91,7 +91,7 @@ public final class RunRecording implements AutoCloseable {
         return switch (event) {
             case LabEvent.Message _ -> view.rate() < 1;
             case LabEvent.Patience _, LabEvent.Flow _, LabEvent.Metrics _, LabEvent.Course _, LabEvent.Pager _ -> false;
-            case LabEvent.Leases _, LabEvent.Order _ -> false;
+            case LabEvent.Leases _, LabEvent.Order _, LabEvent.Figures _ -> false;
             default -> true;
         };
     }

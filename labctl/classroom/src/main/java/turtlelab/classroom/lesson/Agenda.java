@@ -22,6 +22,7 @@ public record Agenda(String title, LocalTime begin, Optional<String> pack, List<
      * @param name the title of a talk; empty for a break
      * @param engine empty for the default
      * @param minutes empty for the author's estimate
+     * @param among the incidents that a random one is drawn from; empty for all
      */
-    public record Item(String kind, String name, String engine, Optional<Integer> minutes) {}
+    public record Item(String kind, String name, String engine, Optional<Integer> minutes, List<String> among) {}
 }

@@ -17,6 +17,7 @@ import turtlelab.common.labcontrol.CrashDetection;
  * @param track the group that it is listed in; may be empty
  * @param after the prerequisite lesson
  * @param captures values captured from the cluster or from command output, by placeholder name
+ * @param hidesCauses whether the faults of its setup are hidden, and labctl gives no diagnosis
  * @param isIncident whether it is the setup, the symptoms and the repair of an incident
  */
 public record Lesson(
@@ -32,6 +33,7 @@ public record Lesson(
         List<LessonStep> steps,
         String why,
         CrashDetection crashDetection,
+        boolean hidesCauses,
         boolean isIncident) {
 
     /** The step of this number, from 1. */

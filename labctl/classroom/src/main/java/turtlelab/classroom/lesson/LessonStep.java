@@ -3,6 +3,7 @@ package turtlelab.classroom.lesson;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import turtlelab.classroom.lesson.check.Clauses;
 import turtlelab.classroom.lesson.check.StepCondition;
@@ -10,7 +11,7 @@ import turtlelab.classroom.lesson.check.StepCondition;
 /**
  * One task of a lesson.
  *
- * @param recorded the text shown instead if the step needs etcd and none is installed
+ * @param recorded the text shown instead if this machine lacks the etcd or the needs of the step
  * @param start a new lab for this and the following steps
  * @param before lines run when the step begins
  * @param variants lines by their role; only the solution is never empty
@@ -20,6 +21,7 @@ public record LessonStep(
         String name,
         String text,
         Optional<String> recorded,
+        Set<LessonRequirement> needs,
         Optional<LessonSetup> start,
         List<LessonLine> before,
         Optional<Question> predict,

@@ -13,10 +13,17 @@ public final class StepTools {
     /** A goal without commands must not give away which moves it takes. */
     private static final Set<String> RAFT_MOVES = Set.of("messages", "timeout", "process", "client");
 
+    /** With this group the page covers its picture of the cluster until the step is done. */
+    private static final String DIAGNOSIS = "diagnosis";
+
     private StepTools() {}
 
     public static List<String> of(Lesson lesson, int number) {
         var step = lesson.step(number);
+        if (lesson.hidesCauses()) {
+            // The buttons would repair in one click, and the picture would answer the step's question.
+            return step.question().isPresent() ? List.of(DIAGNOSIS) : List.of();
+        }
         var tools = new TreeSet<String>();
         for (var line : step.lines(LessonStep.Variant.SOLVE)) {
             var command = ParsedCommand.ofRecorded(argsOf(line));

@@ -249,6 +249,7 @@ public final class LabViewState {
             case LabEvent.Role it -> Optional.of(it.name());
             case LabEvent.Log it -> Optional.of(it.name());
             case LabEvent.Cluster it -> Optional.of(it.name());
+            case LabEvent.Figures it -> Optional.of(it.name());
             case LabEvent.Course _, LabEvent.Pager _, LabEvent.Leases _ -> Optional.of("");
             case LabEvent.Lab _, LabEvent.Members _, LabEvent.Faults _ -> Optional.of("");
             case LabEvent.Clock _, LabEvent.Caption _, LabEvent.Lesson _ -> Optional.of("");

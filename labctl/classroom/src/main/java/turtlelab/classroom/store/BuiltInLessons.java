@@ -11,7 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.List;
+import turtlelab.classroom.lesson.Agenda;
 import turtlelab.classroom.lesson.format.LessonCatalog;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.lab.ProgramLocator;
@@ -21,14 +21,15 @@ public final class BuiltInLessons {
     /** A known file to look up, since jars need not list directories. */
     private static final String ANCHOR = "README.md";
 
-    /** Raft comes before the lessons on this kit's joining tools, which have lower numbers. */
-    private static final List<String> FIRST_TRACKS = List.of("Basics", "Raft step by step");
-
     private BuiltInLessons() {}
 
     /** The lessons of this labctl. */
     public static LessonCatalog of(ProgramLocator programs) {
-        return new LessonCatalog(load(programs, "lessons").sources(), FIRST_TRACKS);
+        var course = BuiltInAgendas.listTracks().stream()
+                .flatMap(it -> it.lessons().stream())
+                .map(Agenda.Item::name)
+                .toList();
+        return new LessonCatalog(load(programs, "lessons").sources(), course);
     }
 
     /** The incidents of this labctl, the shortest first. */

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import turtlelab.classroom.lesson.Lesson;
 import turtlelab.classroom.lesson.LessonProgress;
+import turtlelab.classroom.lesson.StepResult;
 import turtlelab.classroom.lesson.engine.LessonEngine;
 import turtlelab.classroom.lesson.engine.LessonEvent;
 import turtlelab.classroom.lesson.format.RawLesson;
@@ -42,6 +43,8 @@ public final class ProgressStore {
     private static final String FAILING = "failing-check";
     private static final String DEAD_END = "dead-end";
     private static final String OFFER = "offer";
+    private static final String RESULTS = "results.json";
+    private static final int MAX_RESULTS = 6;
     private final Path path;
 
     public ProgressStore(LabFolder folder) {
@@ -206,9 +209,36 @@ public final class ProgressStore {
 
     private void store(LessonProgress progress) {
         write(PROGRESS, json(progress));
+        if (setup().read().isEmpty()) { // a setup replays steps that the participant may never have done
+            mergeResult(StepResult.of(progress));
+        }
         if (progress.isFinished() && progress.skipped() == 0 && !finished().contains(progress.lesson())) {
             write("finished", read("finished").orElse("") + progress.lesson() + "\n");
         }
+    }
+
+    /** The results of the latest steps, of any lesson. A room asks for them often enough to miss none. */
+    public List<StepResult> results() {
+        try {
+            return List.of(JSON.readValue(read(RESULTS).orElse("[]"), StepResult[].class));
+        } catch (JsonProcessingException _) {
+            return List.of(); // the next result writes the file anew
+        }
+    }
+
+    public void addResult(StepResult result) {
+        try (var _ = LockFile.acquire(path.resolve("lock"))) {
+            mergeResult(result);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private void mergeResult(StepResult result) {
+        write(
+                RESULTS,
+                JSON.valueToTree(StepResult.merge(results(), List.of(result), MAX_RESULTS))
+                        .toString());
     }
 
     private static String json(LessonProgress progress) {

@@ -158,7 +158,8 @@ public final class ViewSession implements AutoCloseable {
         var print = new PrintStream(output, true, UTF_8);
         if (confined.isPresent()) {
             try {
-                return new LabActionExecutor.RunResult(confined.get().runAction(args, print), output.toString(UTF_8));
+                int exit = confined.get().runAction(args, print);
+                return new LabActionExecutor.RunResult(exit, confined.get().shortenPaths(output.toString(UTF_8)));
             } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
                 return new LabActionExecutor.RunResult(ExitCodes.INTERRUPTED, "");

@@ -2,8 +2,8 @@ title: "A full day: Raft and etcd operations"
 begin: "9:00"
 items:
   - { talk: "Why a cluster needs consensus", minutes: 10 }
-  - { lesson: first-cluster, minutes: 15 }
-  - { lesson: quorum, minutes: 15 }
+  - { lesson: first-cluster, minutes: 10 }
+  - { lesson: quorum, minutes: 10 }
   - { lesson: election, minutes: 20 }
   - { lesson: replication, minutes: 20 }
   - break: 15
@@ -11,17 +11,19 @@ items:
   - { lesson: earlier-term, minutes: 20 }
   - { lesson: read-index, minutes: 20 }
   - { lesson: raft-final, minutes: 20 }
-  - { lesson: locks, minutes: 20 }
-  - { incident: molasses, minutes: 15 }
+  - { lesson: locks, minutes: 15 }
+  - { lesson: replace-member, minutes: 15 }
+  - { incident: more-power, minutes: 15 }
   - break: 60
-  - { lesson: backup, engine: etcd, minutes: 25 }
+  - { lesson: keys, engine: etcd, minutes: 20 }
+  - { lesson: backup, engine: etcd, minutes: 20 }
   - { lesson: quota, engine: etcd, minutes: 15 }
-  - { lesson: replace-member, engine: etcd, minutes: 15 }
   - { lesson: certificates, engine: etcd, minutes: 15 }
-  - { lesson: users, engine: etcd, minutes: 20 }
+  - { lesson: users, engine: etcd, minutes: 15 }
   - { lesson: metrics, engine: etcd, minutes: 15 }
   - break: 15
   - { lesson: upgrade, engine: etcd, minutes: 15 }
   - { lesson: kube-restore, engine: etcd, minutes: 25 }
   - { lesson: lost-majority, engine: etcd, minutes: 15 }
-  - { incident: random, engine: etcd, minutes: 35 }
+  - { incident: random, among: [no-space, amnesia, midnight, yesterday, straggler], engine: etcd, minutes: 20 }
+  - { lesson: restore-final, engine: etcd, minutes: 20 }

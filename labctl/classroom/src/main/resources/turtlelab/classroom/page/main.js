@@ -6,6 +6,7 @@ import { Graphs } from "./draw/graphs.js";
 import { Headline } from "./draw/headline.js";
 import { Lists } from "./draw/lists.js";
 import { Logs } from "./draw/logs.js";
+import { MemberTable } from "./draw/members.js";
 import { ClusterDiagram, REDUCED_MOTION } from "./draw/diagram.js";
 import { Sequence } from "./draw/sequence.js";
 import { Timeline } from "./draw/timeline.js";
@@ -52,6 +53,7 @@ const parts = [
   new ClusterDiagram(choice),
   new Graphs(),
   new Logs(choice),
+  new MemberTable(),
   new Sequence((message) => slowMotion.createButtons(message), (move) => lesson.undo(move)),
   new Lists(playhead),
   new Timeline(playhead),

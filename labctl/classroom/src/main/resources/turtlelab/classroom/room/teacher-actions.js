@@ -93,13 +93,15 @@ export function showAgenda(rows) {
   });
 }
 
-function save() {
-  give("export", {}, ({ csv }) => {
+/** @param {boolean} steps whether it has a line for each seat and step */
+function save(steps) {
+  const name = steps ? "steps.csv" : "room.csv";
+  give("export", { steps }, ({ csv }) => {
     // Without a BOM some spreadsheets do not take the file for UTF-8.
     const href = URL.createObjectURL(new Blob(["\ufeff", csv], { type: "text/csv" }));
-    element("a", { href, download: "room.csv" }).click();
+    element("a", { href, download: name }).click();
     URL.revokeObjectURL(href);
-    return "Saved as room.csv.";
+    return `Saved as ${name}.`;
   });
 }
 
@@ -133,4 +135,5 @@ byId("offering").onsubmit = (event) => {
     `Offered ${name} to ${count(seats, "seat")}.`);
 };
 byId("to-all").onclick = () => address();
-byId("export").onclick = save;
+byId("export").onclick = () => save(false);
+byId("export-steps").onclick = () => save(true);

@@ -132,11 +132,12 @@ class AgendaPlanTest {
     }
 
     @Test
-    void theNextLessonIsTheFinalTaskOfItsTrack() {
+    void theNextLessonFollowsTheCourseAndThenTheElectivesByTrack() {
         var lessons = BuiltInLessons.of(programs);
-        assertThat(lessons.after("quorum").map(RawLesson::name)).contains("basics-final");
-        assertThat(lessons.after("basics-final").map(RawLesson::name)).contains("election");
-        assertThat(lessons.after("raft-final").map(RawLesson::name)).contains("one-to-two");
+        assertThat(lessons.after("quorum").map(RawLesson::name)).contains("election");
+        assertThat(lessons.after("replace-member").map(RawLesson::name)).contains("keys");
+        assertThat(lessons.after("restore-final").map(RawLesson::name)).contains("one-to-two");
+        assertThat(lessons.after("volunteers").map(RawLesson::name)).contains("formation-final");
         assertThat(lessons.find("3").map(RawLesson::name)).contains("one-to-two");
     }
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static turtlelab.common.fixture.Eventually.eventually;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -105,6 +106,8 @@ class TypedCommandsTest {
             echo a > f; echo b >> f; cat f; etcdctl put k < f; grep -c . f => a / b / put / k / in a / in b / 2
             echo a > f; echo b > g; rm f; ls | grep -o ^. => g
             cat f => there is no f: `ls` lists your files / Exit code 1
+            echo cG9uZA== | base64 -d => pond
+            echo é | hexdump -C | grep -o 'c3 a9 0a\\|^00000003' => c3 a9 0a / 00000003
             etcdctl snapshot save ./b.db => snapshot / save / b.db
             """)
     void runs(String typed, String output) {
@@ -115,9 +118,27 @@ class TypedCommandsTest {
     @CsvSource(delimiterString = " => ", quoteCharacter = '§', textBlock = """
             etcdctl get a⏎etcdctl put when "$(date)" => no shell reads this line
             etcdctl put a “b c” => typographic quote
-            etcdctl get a | sh => only grep, head, tail and wc
+            etcdctl get a | sh => only grep, head, tail, wc and base64
             etcdctl txn <<EOF⏎put a $b⏎EOF => would expand
             cat ../../lab.yaml => outside your folder
+            cat certs/../../lab.yaml => outside your folder
+            ls certs/.. => outside your folder
+            base64 -d ../x => outside your folder
+            echo a | hexdump -C ../x => is not allowed here
+            etcdutl snapshot restore b.db => `etcdutl snapshot restore` needs --data-dir
+            etcdutl snapshot restore b.db --data-dir ../x => outside your folder
+            etcdutl snapshot restore b.db --data-dir d --initial-cluster a=http://NODE0 => not an address of your lab
+            etcdutl snapshot restore b.db --data-dir d --initial-advertise-peer-urls NODE0 => not an address of your lab
+            etcdutl snapshot restore b.db --data-dir d --name a=http://NODE0,b => not an address of your lab
+            kubectl get pods -A --kubeconfig x => --kubeconfig is not allowed
+            kubectl get pods -l -f x => -f is not allowed
+            kubectl get pods -o jsonpath-file=x => takes a format
+            kubectl get pods -o custom-columns-file=x => takes a format
+            kubectl get pods -o go-template=x => takes a format
+            kubectl version --server NODE0 => not an address of your lab
+            kubectl explain pods --cache-dir x => --cache-dir is not allowed
+            kubectl annotate -f x => -f is not allowed
+            labctl kube up --encrypt -- --audit-log-path=x => is not allowed here
             grep a ../x => outside your folder
             ls .. => outside your folder
             rm -rf . => outside your folder
@@ -141,6 +162,33 @@ class TypedCommandsTest {
             """)
     void refuses(String typed, String reason) {
         assertThat(type(typed)).startsWith("Refused: ").contains(reason);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', default, turtle1", "--name turtle2, turtle2, turtle2", "--name master, master, turtle1"})
+    void aRestoreGetsThePeerUrlOfItsNode(String flags, String name, String node) {
+        var peer = participant.lab().urls(participant.lab().spec().node(node)).peer();
+
+        assertThat(type("etcdutl snapshot restore b.db --data-dir restored " + flags))
+                .endsWith("--initial-cluster=%s=%s / --initial-advertise-peer-urls=%s".formatted(name, peer, peer));
+    }
+
+    @Test
+    void theCertificatesAreListedButCannotBeRead() throws IOException {
+        Files.writeString(
+                Files.createDirectories(participant.lab().folder().certificates())
+                        .resolve("ca.key"),
+                "secret");
+
+        assertThat(type("ls; ls certs/")).isEqualTo("certs/ / ca.key  0 kB");
+        assertThat(type("cat certs/ca.key")).doesNotContain("secret");
+    }
+
+    @Test
+    void aHexDumpHasTheLayoutOfTheRealOne() {
+        assertThat(type("echo k8s:enc:aescbc:v1 | hexdump -C"))
+                .isEqualTo("00000000  6b 38 73 3a 65 6e 63 3a  61 65 73 63 62 63 3a 76  |k8s:enc:aescbc:v|"
+                        + " / 00000010  31 0a                                             |1.| / 00000012");
     }
 
     @Test

@@ -18,9 +18,16 @@ import turtlelab.labctl.lab.status.LabStatus;
 
 /** The part of a diagnosis that knows the injected faults. They come first, since any of them may explain the rest. */
 public record FaultDiagnosis(LiveLab lab, List<Fault> active) {
+    /** What is said in place of a diagnosis while a lesson hides the causes. */
+    public static final String LEFT_TO_PARTICIPANT =
+            "This lesson leaves the cause and its repair to you. `labctl lesson hint` helps.";
+
     private static final Set<FaultKind> PARTITIONS = Set.of(FaultKind.ISOLATE, FaultKind.PARTITION, FaultKind.HALVES);
 
     public LabDiagnosis diagnose(LabStatus status) {
+        if (lab.folder().hidesCauses()) {
+            return LabDiagnosis.NONE;
+        }
         // Healing replaces a node with damaged data, which takes a quorum.
         boolean canHeal = active.stream()
                 .anyMatch(it ->

@@ -27,6 +27,7 @@ public final class LabFolder {
     private static final String SHORT_LIVED = "short-lived";
     private static final String CREATED = "created";
     private static final String EMPTIED = "emptied";
+    private static final String HIDES_CAUSES = "hides-causes";
 
     private final Path path;
 
@@ -149,6 +150,15 @@ public final class LabFolder {
     public void markShortLived() {
         save(SHORT_LIVED, "true");
         save(CREATED, Instant.now().toString());
+    }
+
+    /** Marks the lab of a lesson in which the participant is to find the cause of a symptom, and its repair. */
+    public void hideCauses() {
+        save(HIDES_CAUSES, "true");
+    }
+
+    public boolean hidesCauses() {
+        return saved(HIDES_CAUSES).isPresent();
     }
 
     /** Tells a short-lived lab from the one that it has just replaced; empty for other labs. */

@@ -318,6 +318,9 @@ public final class LabProvider {
     }
 
     private LabException explain(HealthWaiter.NotHealthyException failure) throws InterruptedException {
+        if (lab.folder().hidesCauses()) {
+            return failure;
+        }
         return new LabException(
                 failure.kind(),
                 diagnose(probe.settle())

@@ -59,6 +59,10 @@ final class FaultListCommand implements Callable<Integer> {
         var lab = options.existing();
         LabProvider.of(lab).activeFaults().forEach(it -> all.add(FaultPrinter.json(it)));
         var lines = FaultPrinter.lines(lab);
+        if (lab.folder().hidesCauses()) {
+            return Stream.concat(lines.stream(), Stream.of("This lesson does not list its own faults."))
+                    .toList();
+        }
         if (new IncidentStore(lab.folder()).isOpenInThisLab()) {
             return Stream.concat(lines.stream(), Stream.of(INCIDENT_NOTICE)).toList();
         }

@@ -34,9 +34,7 @@ final class IncidentFinishCommand implements Callable<Integer> {
         if (giveUp) {
             var summary = incident.giveUp();
             console.printReport(summary);
-            return summary.state() == AttemptRecord.State.REPAIRED && summary.lost() == 0
-                    ? ExitCodes.OK
-                    : ExitCodes.CHECK_FAILED;
+            return summary.outcome() == AttemptRecord.State.REPAIRED ? ExitCodes.OK : ExitCodes.CHECK_FAILED;
         }
         var unmet = incident.finish();
         if (unmet.isEmpty()) {

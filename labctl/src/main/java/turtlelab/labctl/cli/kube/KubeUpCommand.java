@@ -15,6 +15,7 @@ import turtlelab.labctl.cli.support.OptionValues;
 import turtlelab.labctl.cli.support.TimeoutOption;
 import turtlelab.labctl.cli.support.ToolOffer;
 import turtlelab.labctl.lab.kube.KubeControlPlane;
+import turtlelab.labctl.lab.kube.KubeEncryption;
 import turtlelab.labctl.lab.kube.KubeFlags;
 import turtlelab.labctl.render.ExitCodes;
 import turtlelab.labctl.tools.Tool;
@@ -44,6 +45,12 @@ final class KubeUpCommand implements Callable<Integer> {
     private boolean controllers;
 
     @Option(
+            names = "--encrypt",
+            description = "From now on, encrypt the Secrets that this lab's kube-apiserver writes."
+                    + " A running one is restarted, with the flags of this command.")
+    private boolean encrypt;
+
+    @Option(
             names = "--port",
             paramLabel = "PORT",
             description = "The API server's port (default: the one used before, or 6443).")
@@ -65,6 +72,9 @@ final class KubeUpCommand implements Callable<Integer> {
         var _ = new ToolOffer(options.session())
                 .offer(new ToolVersion(Tool.KUBERNETES, "")); // else the start says what is missing
         try (var progress = options.session().progress("`labctl kube up` continues, `labctl kube down` removes it.")) {
+            if (encrypt) {
+                kube.enableEncryption();
+            }
             kube.start(
                     new KubeControlPlane.Options(
                             port,
@@ -76,6 +86,10 @@ final class KubeUpCommand implements Callable<Integer> {
         var out = options.session().streams().out();
         if (json) {
             out.println(Json.write(Map.of("server", kube.url(), "environment", kube.environment())));
+        } else if (encrypt) {
+            out.println("kube-apiserver runs with --encryption-provider-config, which names this file:");
+            out.print(KubeEncryption.describe().indent(2));
+            out.println("A Secret that exists is encrypted when it is next written.");
         } else {
             out.printf(
                     "Kubernetes is ready at %s.%nTry next:%n  eval \"$(labctl kube env)\"%n "

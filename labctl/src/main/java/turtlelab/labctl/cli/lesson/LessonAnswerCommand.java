@@ -30,7 +30,7 @@ final class LessonAnswerCommand extends BaseLessonCommand {
         if (text.isBlank() || text.length() > MAX_LENGTH) {
             throw OptionValues.invalid("an answer has 1 to %d characters".formatted(MAX_LENGTH));
         }
-        runner.checker().answer(before.lesson(), text);
+        runner.answer(before, text);
         var state = check(runner);
         printer().feedback(state, false);
         return state.progress().met() ? ExitCodes.OK : ExitCodes.CHECK_FAILED;

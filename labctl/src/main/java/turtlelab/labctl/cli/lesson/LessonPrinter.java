@@ -102,7 +102,7 @@ record LessonPrinter(CliSession session) {
 
     /** Prints only the outcome of a completed step. */
     void outcome(CheckedStep state) {
-        print(position(state) + (state.isRecorded() ? ". Recorded: there is no etcd here." : ". Done."));
+        print(position(state) + (state.isRecorded() ? ". Recorded: it cannot run here." : ". Done."));
         state.result().ifPresent(this::print);
         state.prediction().ifPresent(this::printAnswer);
         if (state.progress().isFinished()) {

@@ -15,6 +15,7 @@ import turtlelab.labctl.cli.support.FaultPrinter;
 import turtlelab.labctl.cli.support.LabOptions;
 import turtlelab.labctl.cli.support.NodeArguments;
 import turtlelab.labctl.cli.support.StatusPrinter;
+import turtlelab.labctl.fault.FaultDiagnosis;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.kube.KubeControlPlane;
 import turtlelab.labctl.lab.preflight.GuestCheck;
@@ -84,6 +85,9 @@ public final class StatusCommand implements Callable<Integer> {
             out.println(SlowMotionMessages.headline(clockSpeed) + " `labctl time normal` ends that.");
         }
         out.print(StatusPrinter.fix(status, diagnosis));
+        if (lab.folder().hidesCauses() && !status.isHealthy()) {
+            out.println(FaultDiagnosis.LEFT_TO_PARTICIPANT);
+        }
         out.flush();
     }
 }

@@ -58,7 +58,8 @@ final class LessonParticipant implements RoomParticipant {
                 new IncidentEventSource(workspace.folder())
                         .current().map(LessonParticipant::result).stream().toList(),
                 "",
-                progress.isPresent() && store.isAtDeadEnd());
+                progress.isPresent() && store.isAtDeadEnd(),
+                store.results());
     }
 
     private static SeatDetails.IncidentResult result(LabEvent.Incident it) {

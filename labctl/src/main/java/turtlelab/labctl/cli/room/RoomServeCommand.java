@@ -82,7 +82,8 @@ final class RoomServeCommand extends BaseRoomCommand {
                 ? "Closing the room, and deleting its labs with their keys."
                 : "Closing the room. All labs keep running.";
         try (var _ = options.openLog("room");
-                var _ = CtrlCHandler.interruptsThisThread(HostingOptions.CLOSE_TIMEOUT, () -> printErr(closingNotice));
+                var _ = CtrlCHandler.interruptsThisThread(
+                        HostingOptions.CLOSE_TIMEOUT, () -> announceEnd(closingNotice, roster));
                 var _ = (Cleanup) agent()::removeIfEmpty;
                 var server = open(address, roster);
                 var _ = hostsLabs ? host(server, roster, plan) : null;
@@ -95,7 +96,16 @@ final class RoomServeCommand extends BaseRoomCommand {
                 printErr("The page opens in your browser.");
             }
             server.runUntilIdle(this::printErr);
-            printErr("No requests for an hour. " + closingNotice);
+            announceEnd("No requests for an hour. " + closingNotice, roster);
+        }
+    }
+
+    private void announceEnd(String notice, RoomRoster roster) {
+        printErr(notice);
+        if (!forget && !roster.rows().isEmpty()) {
+            printErr("The results are deleted after 24 hours. To save them, run in this folder:");
+            printErr("  labctl room show --csv >class.csv");
+            printErr("  labctl room show --steps >steps.csv");
         }
     }
 

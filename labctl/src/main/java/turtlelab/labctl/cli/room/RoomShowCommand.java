@@ -23,18 +23,33 @@ import turtlelab.labctl.render.TerminalTable;
         name = "show",
         header = "List the seats of your room: raised hands first, then who is stuck.",
         description = "This still works for 24 hours after the room has closed.",
-        footer = {"%nExamples:", "  labctl room show", "  labctl room show --csv >class.csv"})
+        footer = {
+            "%nExamples:",
+            "  labctl room show",
+            "  labctl room show --csv >class.csv",
+            "  labctl room show --steps >steps.csv"
+        })
 final class RoomShowCommand extends BaseRoomCommand {
     @Option(names = "--csv", description = "Print CSV.")
     private boolean csv;
+
+    @Option(names = "--steps", description = "Print CSV with a line for each seat and step.")
+    private boolean steps;
 
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
     @Override
     void run() {
-        if (csv && json) {
+        if ((csv || steps) && json) {
             throw OptionValues.invalid("choose one: --csv or --json");
+        }
+        if (steps) {
+            var text = room().send(new TrainerCommand.Export(true), TrainerCommand.Exported.class)
+                    .map(TrainerCommand.Exported::csv)
+                    .orElseGet(() -> loadStored().exportSteps());
+            options.session().streams().out().writeBytes(text.getBytes(UTF_8));
+            return;
         }
         var open = room().show();
         var shown = open.orElseGet(this::stored);
@@ -62,19 +77,24 @@ final class RoomShowCommand extends BaseRoomCommand {
     }
 
     private TrainerCommand.Shown stored() {
+        var roster = loadStored();
+        return new TrainerCommand.Shown(
+                "", "", roster.rows(), roster.predictions(), List.of(), List.of(), "", List.of());
+    }
+
+    private RoomRoster loadStored() {
         var roster = new RoomRoster(
                 room().store(),
                 LessonPlans.plans(options.session()),
                 LessonPlans.incidents(options.session()),
                 InstantSource.system(),
                 new SecureRandom());
-        var rows = roster.rows();
-        if (rows.isEmpty()) {
+        if (roster.rows().isEmpty()) {
             agent().removeIfEmpty();
             throw closed();
         }
         printErr("The room is closed. This is what it has stored.");
-        return new TrainerCommand.Shown("", "", rows, roster.predictions(), List.of(), List.of(), "", List.of());
+        return roster;
     }
 
     private List<String> table(List<RosterRow> rows) {

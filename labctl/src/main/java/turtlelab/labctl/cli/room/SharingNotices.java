@@ -12,6 +12,7 @@ import turtlelab.classroom.room.participant.RoomMembership;
 final class SharingNotices {
     private static final String DETAILS = """
             finished lessons, predictions, incidents and scores, LAB_SEAT, labctl's version,
+            for each step whether your first answer was right and whether you used Solve,
             and the failing check, which may quote a key, value or address of the lesson's lab.
             Never: the commands that you type.\
             """;

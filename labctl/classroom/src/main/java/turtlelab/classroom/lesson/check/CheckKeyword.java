@@ -33,6 +33,7 @@ public enum CheckKeyword {
     IS(state(ClauseSyntax.NODE_STATE, ClusterChecks::testIs).beside("node")),
     KEY(state(ClauseSyntax.TEXT, StoreChecks::testKey)),
     VALUE(state(ClauseSyntax.TEXT, StoreChecks::testValue).beside("key")),
+    CONTAINS(state(ClauseSyntax.TEXT, StoreChecks::testContains).beside("key")),
     WRITE_MS(state(ClauseSyntax.AMOUNT, StoreChecks::testWriteTime)),
     PREVIOUS(state(ClauseSyntax.TEXT, StoreChecks::testPrevious)
             .measuredBy(StoreChecks::measurePrevious)
@@ -93,6 +94,7 @@ public enum CheckKeyword {
     RESULT(event(ClauseSyntax.OUTCOME, silently(EventChecks::hasResult)).beside("request")),
     GUARD(event(ClauseSyntax.TEXT, silently(EventChecks::hasGuard)).beside("request")),
     RAN(event(ClauseSyntax.TEXT, silently(EventChecks::hasRun))),
+    SHORTCUT(event(ClauseSyntax.USED, silently(EventChecks::isShortcut))),
     EXIT(event(ClauseSyntax.AMOUNT, silently(EventChecks::hasExitCode)).beside("ran", "write", "read")),
     SAID(event(ClauseSyntax.TEXT, silently(EventChecks::hasSaid)).beside("ran", "write", "read")),
     WRITE(event(ClauseSyntax.OUTCOME, silently(EventChecks::hasWritten))),

@@ -43,6 +43,7 @@ enum ClauseSyntax {
             "`election-safety`, `leader-completeness`, `state-machine-safety` or `linearizability`"),
     OUTCOME("ok|not ok", "`ok` or `not ok`"),
     BOOLEAN("true|false", "`true` or `false`"),
+    USED("used", "`used`"),
     EQUAL("equal", "`equal`"),
     TEXT("(?s).+", "a text");
 

@@ -75,6 +75,10 @@ final class EventChecks {
         return context.command().has(words);
     }
 
+    static boolean isShortcut(CheckContext context, String unused) {
+        return context.command().isShortcut();
+    }
+
     static boolean hasExitCode(CheckContext context, String amount) {
         return Amount.parse(amount).matches(context.command().exit());
     }

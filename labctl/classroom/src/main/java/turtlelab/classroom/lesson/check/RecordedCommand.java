@@ -3,8 +3,10 @@ package turtlelab.classroom.lesson.check;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import turtlelab.classroom.command.CommandEffect;
 import turtlelab.classroom.command.ParsedCommand;
+import turtlelab.labctl.fault.model.FaultKind;
 
 /**
  * A command that the participant ran.
@@ -36,6 +38,26 @@ public record RecordedCommand(List<String> words, int exit, String said, String 
     boolean isWrite() {
         var command = ParsedCommand.ofRecorded(words);
         return command.effect() == CommandEffect.WRITES_KEYS && !command.isUsageError(exit);
+    }
+
+    /** Whether labctl has done in one command what an operator does with several of etcdctl or etcdutl. */
+    boolean isShortcut() {
+        var command = ParsedCommand.ofRecorded(words);
+        if (exit != 0 || command.isEtcdctl()) {
+            return false;
+        }
+        return switch (command.effect()) {
+            case CHANGES_MEMBERS -> true;
+            case CHANGES_PROCESSES -> command.flags().containsKey("from");
+            case CHANGES_FAULTS -> command.name().equals("labctl fault heal") && namesDamage(command.operands());
+            default -> false;
+        };
+    }
+
+    /** Healing such a fault replaces the member. */
+    private static boolean namesDamage(List<String> operands) {
+        return Stream.of(FaultKind.values())
+                .anyMatch(it -> it.effect() == FaultKind.Effect.DAMAGE && operands.contains(it.toString()));
     }
 
     /** Returns the output as one line, since wrapping depends on the terminal width. */

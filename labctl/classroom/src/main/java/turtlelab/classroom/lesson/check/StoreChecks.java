@@ -39,6 +39,12 @@ final class StoreChecks {
         return new CheckResult(holds, describeKey(context.lab(), key));
     }
 
+    /** The value may be binary, so the feedback does not quote it. */
+    static CheckResult testContains(CheckContext context, String text) {
+        var stored = context.lab().keys().get(context.expand(CheckKeyword.KEY));
+        return CheckResult.of(stored != null && ClauseSyntax.orNot(text, stored::contains));
+    }
+
     private static String describeKey(ObservedLab lab, String key) {
         var value = lab.keys().get(key);
         return key + (value == null ? " was not found" : " is " + CheckResult.quote(value));

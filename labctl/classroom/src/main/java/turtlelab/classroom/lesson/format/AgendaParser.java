@@ -34,7 +34,7 @@ public final class AgendaParser {
     }
 
     private static Agenda.Item item(LessonYaml yaml) {
-        yaml.allow(List.of("lesson", "incident", "talk", "break", "engine", "minutes"));
+        yaml.allow(List.of("lesson", "incident", "talk", "break", "engine", "minutes", "among"));
         var kinds = KINDS.stream().filter(yaml.keys()::contains).toList();
         if (kinds.size() != 1) {
             throw yaml.error("an item has one of lesson, incident, talk and break");
@@ -44,11 +44,11 @@ public final class AgendaParser {
             yaml.allow(List.of(kind, "minutes"));
             var title = matching(yaml.get(kind), ".{1,100}", "a title of one line and at most 100 characters");
             return new Agenda.Item(
-                    kind, title, "", Optional.of(yaml.get("minutes").number(1, MAX_MINUTES)));
+                    kind, title, "", Optional.of(yaml.get("minutes").number(1, MAX_MINUTES)), List.of());
         }
         if (kind.equals("break")) {
             yaml.allow(kinds);
-            return new Agenda.Item(kind, "", "", Optional.of(yaml.get(kind).number(1, MAX_MINUTES)));
+            return new Agenda.Item(kind, "", "", Optional.of(yaml.get(kind).number(1, MAX_MINUTES)), List.of());
         }
         return new Agenda.Item(
                 kind,
@@ -56,7 +56,19 @@ public final class AgendaParser {
                 yaml.get("engine")
                         .map(it -> matching(it, "turtled|etcd(@[0-9.]+)?", "turtled, etcd or etcd@VERSION"))
                         .orElse(""),
-                yaml.get("minutes").map(it -> it.number(1, MAX_MINUTES)));
+                yaml.get("minutes").map(it -> it.number(1, MAX_MINUTES)),
+                among(yaml, kind));
+    }
+
+    private static List<String> among(LessonYaml item, String kind) {
+        var names = item.get("among");
+        if (names.isPresent()
+                && !(kind.equals("incident") && item.get(kind).text().equals(Agenda.RANDOM))) {
+            throw names.error("'among' belongs to `incident: random`: remove it");
+        }
+        return names.items().stream()
+                .map(it -> matching(it, RawLesson.FOLDER, "a name"))
+                .toList();
     }
 
     private static String matching(LessonYaml yaml, String pattern, String expected) {

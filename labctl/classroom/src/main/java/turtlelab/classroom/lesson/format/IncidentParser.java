@@ -3,6 +3,7 @@ package turtlelab.classroom.lesson.format;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import turtlelab.classroom.incident.Incident;
 import turtlelab.classroom.lesson.IncidentDefinition;
 import turtlelab.classroom.lesson.IncidentRoles;
@@ -55,6 +56,7 @@ final class IncidentParser {
                 steps,
                 "",
                 CrashDetection.CONNECTION,
+                false,
                 true);
         boolean losesOrders = yaml.get("loses-orders")
                 .map(it -> it.oneOf("value", List.of("true", "false")).equals("true"))
@@ -121,6 +123,7 @@ final class IncidentParser {
                 name,
                 "",
                 Optional.empty(),
+                Set.of(),
                 Optional.empty(),
                 List.of(),
                 Optional.empty(),

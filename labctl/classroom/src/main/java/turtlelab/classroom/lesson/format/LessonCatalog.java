@@ -11,15 +11,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import turtlelab.common.base.DecodedText;
 import turtlelab.common.base.IoErrors;
 
 /**
  * A collection of lessons, ordered by directory name.
  *
- * @param firstTracks the tracks with which the course begins, whatever the numbers of their lessons
+ * @param course the names of the lessons that come first, whatever their numbers and tracks
  */
-public record LessonCatalog(List<RawLesson> sources, List<String> firstTracks) {
+public record LessonCatalog(List<RawLesson> sources, List<String> course) {
     public LessonCatalog(List<RawLesson> sources) {
         this(sources, List.of());
     }
@@ -123,16 +124,24 @@ public record LessonCatalog(List<RawLesson> sources, List<String> firstTracks) {
                 .findFirst();
     }
 
-    /** Returns the lessons track by track. */
+    /** Returns the lessons of the course, and then the electives. */
     public List<RawLesson> inCourseOrder() {
+        return Stream.concat(course.stream().flatMap(it -> find(it).stream()), electives().stream())
+                .toList();
+    }
+
+    /** Returns the lessons that are not in the course, track by track. */
+    public List<RawLesson> electives() {
         var tracks = new LinkedHashMap<String, List<RawLesson>>();
-        firstTracks.forEach(it -> tracks.put(it, new ArrayList<>()));
-        sources.forEach(it ->
-                tracks.computeIfAbsent(trackOf(it), _ -> new ArrayList<>()).add(it));
+        for (var lesson : sources) {
+            if (!course.contains(lesson.name())) {
+                tracks.computeIfAbsent(trackOf(lesson), _ -> new ArrayList<>()).add(lesson);
+            }
+        }
         return tracks.values().stream().flatMap(List::stream).toList();
     }
 
-    /** Returns the lesson that follows the named one: the rest of its track, and then the next track. */
+    /** Returns the lesson that follows the named one in {@link #inCourseOrder}. */
     public Optional<RawLesson> after(String name) {
         return inCourseOrder().stream()
                 .dropWhile(it -> !it.name().equals(name))

@@ -13,6 +13,7 @@ import turtlelab.classroom.lesson.check.CheckKeyword;
 final class LessonStepParser {
     static final List<String> KEYS = List.of(
             "name",
+            "needs",
             "start",
             "before",
             "predict",
@@ -64,6 +65,7 @@ final class LessonStepParser {
                 name,
                 lessonText.of(name).orElseThrow(),
                 lessonText.of(name + LessonText.RECORDED),
+                RawLesson.requirements(yaml),
                 repeats ? Optional.of(before.withAllRules()) : yaml.get("start").map(LessonSetupParser::read),
                 LessonLineParser.all(yaml.get("before")),
                 yaml.get("predict").map(LessonStepParser::prediction),

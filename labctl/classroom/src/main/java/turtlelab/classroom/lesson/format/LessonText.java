@@ -11,7 +11,7 @@ import turtlelab.classroom.lesson.check.LessonPlaceholders;
 
 /** A lesson's parsed {@code text.md}, with one section per step. */
 final class LessonText {
-    /** The heading suffix of a section that is shown if etcd is not installed. */
+    /** The heading suffix of a section that is shown if its step cannot run on this machine. */
     static final String RECORDED = " (recorded)";
 
     private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{Cc}\\p{Cf}&&[^\n\t\u200d]]");

@@ -33,7 +33,18 @@ public record RawLesson(String folder, String location, Map<String, String> file
     static final String FILE = "lesson\\.yaml|text(\\.[a-z]{2,3})?\\.md";
 
     private static final List<String> LESSON_KEYS = List.of(
-            "title", "goal", "minutes", "after", "start", "learn", "steps", "why", "track", "needs", "crash-detection");
+            "title",
+            "goal",
+            "minutes",
+            "after",
+            "start",
+            "learn",
+            "steps",
+            "why",
+            "track",
+            "needs",
+            "crash-detection",
+            "hide-causes");
 
     private static final int MAX_MINUTES = 240;
     private static final Pattern INCIDENT_SECTION = Pattern.compile("(?m)^[\"']?incident[\"']? *:");
@@ -85,6 +96,9 @@ public record RawLesson(String folder, String location, Map<String, String> file
                 CrashDetection.parse(root.get("crash-detection")
                         .map(it -> it.oneOf("value", List.of("connection", "timeout")))
                         .orElse("")),
+                root.get("hide-causes")
+                        .map(it -> it.oneOf("value", List.of("true", "false")).equals("true"))
+                        .orElse(false),
                 false);
     }
 

@@ -145,7 +145,7 @@ record LiveLabReader(LiveLab lab, LabStatus status, Path scratch) implements Lab
         }
         return incidents
                         .last()
-                        .filter(it -> it.state() == AttemptRecord.State.REPAIRED && it.lost() == 0)
+                        .filter(it -> it.outcome() == AttemptRecord.State.REPAIRED)
                         .isPresent()
                 ? "repaired"
                 : "none";

@@ -16,7 +16,7 @@ import turtlelab.classroom.lesson.format.LessonCommands;
 /**
  * The state of the current lesson after one check of its lab.
  *
- * @param isRecorded whether this step is read-only, because it needs etcd and none is installed
+ * @param isRecorded whether this step is read-only, because this machine lacks its etcd or its needs
  * @param result what a challenge has shown: a violation, or where the rule stopped the moves
  */
 public record CheckedStep(

@@ -159,10 +159,13 @@ record ConfinedCommandRunner(ExerciseEnvironment host, LessonPrograms programs, 
     }
 
     private boolean isHiddenSetup() {
-        return programs.lesson().isIncident()
-                && store.progress()
-                        .filter(it -> it.step() == IncidentDefinition.SYMPTOMS)
-                        .isPresent();
+        var progress = store.progress();
+        if (programs.lesson().isIncident()) {
+            return progress.filter(it -> it.step() == IncidentDefinition.SYMPTOMS)
+                    .isPresent();
+        }
+        return programs.lesson().hidesCauses()
+                && progress.filter(it -> !it.hasBegun()).isPresent();
     }
 
     private ShellCommand external(Path program, List<String> args) {

@@ -16,6 +16,7 @@ import turtlelab.classroom.lesson.Lesson;
 import turtlelab.classroom.lesson.format.InvalidLessonException;
 import turtlelab.classroom.lesson.format.LessonCatalog;
 import turtlelab.classroom.lesson.format.RawLesson;
+import turtlelab.classroom.store.BuiltInAgendas;
 import turtlelab.classroom.store.BuiltInLessons;
 import turtlelab.classroom.store.ProgressStore;
 import turtlelab.common.base.ChangeSignal;
@@ -35,10 +36,14 @@ public record CourseEventSource(LabFolder folder, ProgramLocator programs, Chang
         var lessons = new ArrayList<>(listPacks(folder.path().toAbsolutePath().resolveSibling("")));
         lessons.addAll(list(BuiltInLessons.of(programs).inCourseOrder(), Optional.empty()));
         var incidents = list(BuiltInLessons.incidents(programs).sources(), Optional.empty());
+        var tracks = BuiltInAgendas.listTracks().stream()
+                .map(it -> new LabEvent.CourseTrack(
+                        it.title(), it.lessons().stream().map(Agenda.Item::name).toList()))
+                .toList();
         var store = new ProgressStore(folder);
         var waiter = new ChangeWaiter(changes, Clock.SYSTEM);
         while (true) {
-            listener.accept(new LabEvent.Course(lessons, incidents, store.finished()));
+            listener.accept(new LabEvent.Course(lessons, incidents, store.finished(), tracks));
             waiter.await(MIN_INTERVAL, ChangeWaiter.RESYNC_INTERVAL);
         }
     }

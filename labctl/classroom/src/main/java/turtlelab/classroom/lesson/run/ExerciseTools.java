@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import turtlelab.classroom.command.LessonScope;
 import turtlelab.classroom.command.RefusedLineException;
+import turtlelab.classroom.incident.canary.OrderLog;
 import turtlelab.classroom.lesson.LessonProgress;
 import turtlelab.classroom.lesson.engine.StepVerdict;
 import turtlelab.classroom.store.BuiltInLessons;
@@ -13,6 +14,7 @@ import turtlelab.classroom.store.IncidentStore;
 import turtlelab.classroom.store.LessonTarget;
 import turtlelab.classroom.store.ProgressStore;
 import turtlelab.common.http.SimpleHttp;
+import turtlelab.drivers.exec.FileTree;
 import turtlelab.drivers.machine.MachineDriver;
 import turtlelab.labctl.fault.FaultStore;
 import turtlelab.labctl.lab.CommandLog;
@@ -65,6 +67,17 @@ public final class ExerciseTools {
 
     public void createScratch() throws IOException {
         Files.createDirectories(store.scratch());
+    }
+
+    /** Gives the participant a current copy of an incident's acknowledged orders. The original decides the verdict. */
+    public void copyOrderLog() throws IOException {
+        var original = new OrderLog(new IncidentStore(host.folder()).path()).file();
+        if (Files.exists(original)) {
+            createScratch();
+            var copy = store.scratch().resolve(String.valueOf(original.getFileName()));
+            FileTree.remove(copy);
+            Files.copy(original, copy);
+        }
     }
 
     /** Sends a request to one of the lab's addresses, and returns the body of the response. */

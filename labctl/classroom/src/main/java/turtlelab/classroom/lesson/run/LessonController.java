@@ -8,6 +8,8 @@ import java.util.function.Consumer;
 import turtlelab.classroom.lesson.Lesson;
 import turtlelab.classroom.lesson.LessonProgress;
 import turtlelab.classroom.lesson.LessonStep;
+import turtlelab.classroom.lesson.StepResult;
+import turtlelab.classroom.lesson.check.CheckKeyword;
 import turtlelab.classroom.lesson.engine.LessonEngine;
 import turtlelab.classroom.lesson.engine.LessonEvent;
 import turtlelab.classroom.lesson.engine.LessonState;
@@ -107,7 +109,18 @@ public final class LessonController {
     /** Runs the lines of a variant, and returns how they have deviated from what the lesson expects. */
     public List<String> solve(CheckedStep session, LessonStep.Variant variant, Consumer<String> output)
             throws InterruptedException {
+        store.addResult(StepResult.of(session.progress()).solvedByLabctl());
         return new LessonLineRunner(host, checker, session.lesson(), output, true).play(variant, session.progress());
+    }
+
+    /** Records the participant's answer to the step's question, and whether it was right. */
+    public void answer(CheckedStep session, String text) throws InterruptedException {
+        checker.answer(session.lesson(), text);
+        var graded = session.step().check().stream()
+                .filter(it -> it.clauses().get(CheckKeyword.ANSWERED).isPresent())
+                .toList();
+        var unmet = checker.timeline(session.lesson(), session.progress()).findUnmet(graded);
+        store.addResult(StepResult.of(session.progress()).answered(unmet.isEmpty()));
     }
 
     /**

@@ -98,7 +98,7 @@ final class LessonEffectRunner {
         if (progress.step() > 1 && step.start().isEmpty()) {
             moves.add(new Move(Move.Kind.STEP, List.of(), Map.of(), false));
         }
-        if (canCreateLab()) {
+        if (checker.canRun(lesson, progress.step())) {
             for (var line : step.before()) {
                 lines.execute(line, progress).ifPresent(it -> showProgress("While preparing this step: " + it));
             }

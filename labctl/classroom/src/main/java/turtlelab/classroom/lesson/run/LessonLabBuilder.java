@@ -197,6 +197,9 @@ public record LessonLabBuilder(ExerciseEnvironment host, LessonLineRunner runner
         } else {
             lab.folder().save(ProgressStore.OWNER_KEY, runner.lesson().name());
         }
+        if (runner.lesson().hidesCauses()) {
+            lab.folder().hideCauses();
+        }
         if (!(lab.driver() instanceof MachineDriver)) {
             lab.folder().markShortLived();
 

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import turtlelab.classroom.lesson.Lesson;
 import turtlelab.classroom.lesson.LessonRequirement;
 import turtlelab.classroom.lesson.LessonSetup;
+import turtlelab.classroom.lesson.LessonStep;
 import turtlelab.classroom.store.LessonTarget;
 import turtlelab.common.host.UserShell;
 import turtlelab.drivers.exec.ShellCommand;
@@ -75,6 +76,15 @@ public record LessonPrograms(ProgramLocator locator, Lesson lesson, LessonTarget
             names.add("etcd@3.5");
         }
         return names.stream().map(ToolVersion::parse).toList();
+    }
+
+    /** Why a step cannot run here although its lesson can, with the fix; empty if it can. */
+    public Optional<String> obstacle(LessonStep step) {
+        return step.needs().stream()
+                .sorted()
+                .filter(it -> !isMet(it))
+                .map(LessonPrograms::advice)
+                .findFirst();
     }
 
     private boolean lacks(LessonRequirement need) {

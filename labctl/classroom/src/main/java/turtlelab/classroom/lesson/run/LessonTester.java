@@ -69,7 +69,7 @@ public record LessonTester(
                 }
                 solve(name, Variant.SOLVE);
             } else {
-                stage.accept(name + " is skipped: there is no etcd on the PATH");
+                stage.accept(name + " is skipped: this machine lacks its etcd or its needs");
             }
         }
     }

@@ -101,7 +101,7 @@ public final class StepChecker {
 
     private CheckedStep evaluate(Lesson lesson, LessonProgress progress) throws InterruptedException {
         var lessonSetup = lesson.startOf(progress.step());
-        boolean isRecorded = !canCreate(lessonSetup);
+        boolean isRecorded = !canRun(lesson, progress.step());
         if (!progress.hasBegun() || progress.met()) {
             var history = store.history().read();
             var last =
@@ -183,6 +183,11 @@ public final class StepChecker {
 
     ProgressStore store() {
         return store;
+    }
+
+    boolean canRun(Lesson lesson, int step) {
+        return canCreate(lesson.startOf(step))
+                && programs(lesson).obstacle(lesson.step(step)).isEmpty();
     }
 
     boolean canCreate(LessonSetup lessonSetup) {

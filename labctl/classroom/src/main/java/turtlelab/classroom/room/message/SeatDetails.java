@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import turtlelab.classroom.lesson.StepResult;
 import turtlelab.classroom.web.WebException;
 import turtlelab.common.text.Printable;
 
@@ -18,6 +19,7 @@ import turtlelab.common.text.Printable;
  * @param incidents the lab's open or last incident, if any
  * @param view the page of a hosted seat, with the token for the trainer; else empty
  * @param deadEnd whether the step needs an undo or a retry
+ * @param steps the results of the latest steps, oldest first
  */
 public record SeatDetails(
         int labSeat,
@@ -30,10 +32,15 @@ public record SeatDetails(
         String view,
 
         @EmptyIfAbsent @JsonInclude(JsonInclude.Include.NON_DEFAULT)
-        boolean deadEnd) {
+        boolean deadEnd,
+
+        @EmptyIfAbsent @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        List<StepResult> steps) {
     private static final int MAX_CHECK_LENGTH = 200;
-    private static final int MAX_FINISHED_BYTES = 1500;
+    private static final int MAX_FINISHED_BYTES = 1000;
     private static final int MAX_ANSWERS = 99;
+    private static final int MAX_STEPS = 6;
+    private static final String LESSON_NAME = "[a-z0-9-]{1,60}";
 
     public SeatDetails {
         if (prediction < 0 || prediction > MAX_ANSWERS) {
@@ -45,11 +52,15 @@ public record SeatDetails(
         failingCheck = shortened(Printable.line(failingCheck, " "));
         finished = latestThatFit(finished);
         incidents = incidents.stream().limit(1).toList();
+        steps = steps.stream()
+                .skip(Math.max(0, steps.size() - MAX_STEPS))
+                .filter(it -> it.lesson().matches(LESSON_NAME))
+                .toList();
     }
 
     public SeatDetails(
             int labSeat, String failingCheck, int prediction, List<String> finished, List<IncidentResult> incidents) {
-        this(labSeat, failingCheck, prediction, finished, incidents, "", false);
+        this(labSeat, failingCheck, prediction, finished, incidents, "", false, List.of());
     }
 
     /** No details. */
@@ -77,7 +88,7 @@ public record SeatDetails(
     }
 
     public SeatDetails withView(String link) {
-        return new SeatDetails(labSeat, failingCheck, prediction, finished, incidents, link, deadEnd);
+        return new SeatDetails(labSeat, failingCheck, prediction, finished, incidents, link, deadEnd, steps);
     }
 
     public boolean hasOpenIncident() {

@@ -86,7 +86,8 @@ public final class RoomRoster {
                 seatTable.allocate(join.labSeat()), WebToken.generate().text());
         var digest = SeatTable.digest(ticket.token());
         var at = SeatMessage.At.nothing("");
-        seatTable.add(new SeatRecord(ticket.seat(), join.name(), digest, at, 0, now, Hand.DOWN, "", new SeatHistory()));
+        seatTable.add(new SeatRecord(
+                ticket.seat(), join.name(), digest, at, 0, now, Hand.DOWN, "", new SeatHistory(), List.of()));
         lastOffer.ifPresent(it -> seatTable.taken(ticket.seat()).inbox.add(it, now));
         return ticket;
     }
@@ -221,6 +222,11 @@ public final class RoomRoster {
 
     public List<PredictionTally> predictions() {
         return PredictionTally.of(rows(), lessons);
+    }
+
+    /** A line of CSV for each seat and step. */
+    public synchronized String exportSteps() {
+        return StepsCsv.of(seatTable.entries(), lessons);
     }
 
     /** Asks one seat to restart its lesson. */

@@ -54,7 +54,7 @@ public final class RosterCsv {
         return cell(items.collect(Collectors.joining("; ")));
     }
 
-    private static String cell(String text) {
+    static String cell(String text) {
         var inert = FORMULA.matcher(text).replaceAll("$1'");
         return inert.matches("[^\",;]*") ? inert : '"' + inert.replace("\"", "\"\"") + '"';
     }

@@ -1,5 +1,7 @@
 package turtlelab.classroom.room.roster;
 
+import java.util.List;
+import turtlelab.classroom.lesson.StepResult;
 import turtlelab.classroom.room.message.EmptyIfAbsent;
 import turtlelab.classroom.room.message.SeatMessage.At;
 
@@ -20,7 +22,9 @@ record SeatRecord(
         long heard,
         Hand hand,
         String farewell,
-        @EmptyIfAbsent SeatHistory history) {
+        @EmptyIfAbsent SeatHistory history,
+        @EmptyIfAbsent List<StepResult> steps) {
+    private static final int MAX_STEPS = 300;
 
     /** A raised hand, or {@link #DOWN}. */
     record Hand(long since, String question) {
@@ -40,11 +44,13 @@ record SeatRecord(
     }
 
     SeatRecord named(String other) {
-        return new SeatRecord(seat, other, digest, at, settled, heard, hand, farewell, history);
+        return new SeatRecord(seat, other, digest, at, settled, heard, hand, farewell, history, steps);
     }
 
     SeatRecord with(At other, long now) {
-        return new SeatRecord(seat, name, digest, other, settledAt(other), now, hand, farewell, history.with(other));
+        var results = StepResult.merge(steps, other.details().steps(), MAX_STEPS);
+        return new SeatRecord(
+                seat, name, digest, other, settledAt(other), now, hand, farewell, history.with(other), results);
     }
 
     private int settledAt(At next) {
@@ -59,10 +65,10 @@ record SeatRecord(
     }
 
     SeatRecord with(Hand other) {
-        return new SeatRecord(seat, name, digest, at, settled, heard, other, farewell, history);
+        return new SeatRecord(seat, name, digest, at, settled, heard, other, farewell, history, steps);
     }
 
     SeatRecord left(String why) {
-        return new SeatRecord(seat, name, digest, at, settled, heard, Hand.DOWN, why, history);
+        return new SeatRecord(seat, name, digest, at, settled, heard, Hand.DOWN, why, history, steps);
     }
 }

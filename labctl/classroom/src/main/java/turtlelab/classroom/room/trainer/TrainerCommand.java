@@ -69,12 +69,12 @@ public sealed interface TrainerCommand {
         }
     }
 
-    /** Requests the roster as CSV. */
+    /** Requests the roster as CSV, with a line for each seat, or for each seat and step. */
     @JsonTypeName("export")
-    record Export() implements TrainerCommand {
+    record Export(@EmptyIfAbsent boolean steps) implements TrainerCommand {
         @Override
         public Exported execute(RoomRoster roster, String address) {
-            return new Exported(RosterCsv.of(roster.rows()));
+            return new Exported(steps ? roster.exportSteps() : RosterCsv.of(roster.rows()));
         }
     }
 

@@ -11,6 +11,9 @@ import turtlelab.classroom.metrics.RpcCounters;
 import turtlelab.common.base.ChangeSignal;
 import turtlelab.common.base.ChangeWaiter;
 import turtlelab.drivers.api.NodeSpec;
+import turtlelab.labctl.cert.CertStatus;
+import turtlelab.labctl.lab.Engine;
+import turtlelab.labctl.lab.LiveLab;
 
 /** The reader of one node's metrics, for the view's graphs and its client errors. */
 final class MetricsPoller {
@@ -40,6 +43,7 @@ final class MetricsPoller {
     /** Publishes a sample. An idle node is not asked, since its values are still the same. */
     Duration sample() throws InterruptedException {
         if (health.isAbsent()) {
+            publishFigures("");
             return ChangeWaiter.RESYNC_INTERVAL;
         }
         long stateTime = readStateTime();
@@ -79,7 +83,27 @@ final class MetricsPoller {
         if (countsFailures) {
             metrics.ifPresent(this::publishFailures);
         }
+        publishFigures(metrics.orElse(""));
         return metrics.flatMap(sampler::sample);
+    }
+
+    /** etcd does not show its log entries, so the page has a table of these figures in their place. */
+    private void publishFigures(String metrics) {
+        var lab = shared.lab().get();
+        if (lab.spec().engine() == Engine.ETCD) {
+            shared.listener().accept(List.of(sampler.toFigures(metrics, health.status(), readExpiry(lab))));
+        }
+    }
+
+    /** It reads the authority's copies, since a command on every machine at every sample would slow them down. */
+    private Optional<Long> readExpiry(LiveLab lab) {
+        if (!lab.spec().tls()) {
+            return Optional.empty();
+        }
+        return lab.certificates(node).subjects().stream()
+                .flatMap(it -> CertStatus.of(lab.authority(), it).info().stream())
+                .map(it -> it.notAfter().toEpochMilli())
+                .min(Long::compare);
     }
 
     /** Signals that the Raft inspector has counted failed RPCs. Any thread. */

@@ -24,6 +24,8 @@
  *   peers: {name: string, nextIndex: number, matchIndex: number}[]}} Progress
  * @typedef {{type: "metrics", name: string, fsyncMillis?: number, leaderChanges: number,
  *   dbBytes: number}} Metrics
+ * @typedef {{type: "figures", name: string, dbBytes?: number, dbInUseBytes?: number, quotaBytes?: number,
+ *   alarm?: string, certificateExpires?: number}} Figures
  * @typedef {{type: "cluster", name: string, id: string}} Cluster
  * @typedef {{type: "flow", from: string, to: string, kinds?: Record<string, number>,
  *   bytes: number}} Flow
@@ -56,7 +58,7 @@
  * @typedef {{type: "order", acknowledged: number, millis: number}} Order
  * @typedef {{name: string, title: string, track: string, minutes: number, pack?: string}} CourseItem
  * @typedef {{type: "course", lessons: CourseItem[], incidents: CourseItem[],
- *   finished: string[]}} Course
+ *   finished: string[], tracks?: {title: string, lessons: string[]}[]}} Course
  * @typedef {{name: string, state: "open" | "repaired" | "given-up", headline: string, text: string,
  *   began: number, ended?: number, par: string, points: number, costs: string[], hints: string[],
  *   debrief: string[]}} Incident
@@ -64,7 +66,7 @@
  *
  * @typedef {(Lab | Health | Role | Patience | Log | Message | Flow | Members | Faults | Key
  *   | Unlisted | Clock | Caption | Moment | Lesson | Progress | Metrics | Cluster | Course
- *   | Pager | Rejection | Call | Leases | Order) & {at: number}} Seen
+ *   | Pager | Rejection | Call | Leases | Order | Figures) & {at: number}} Seen
  */
 
 export {};

@@ -45,6 +45,7 @@ const ANNOUNCED = new Set(["commit", "election", "node", "fault", "members"]);
  * @property {Map<string, string>} clusters the ID that each node reports
  * @property {Map<string, Events.Progress>} progress by leader
  * @property {Map<string, (Events.Metrics & {at: number})[]>} metrics the oldest first
+ * @property {Map<string, Events.Figures>} figures
  */
 
 /** @type {State} */
@@ -56,6 +57,7 @@ export const NOTHING = {
   clusters: new Map(),
   progress: new Map(),
   metrics: new Map(),
+  figures: new Map(),
   members: [],
   faults: [],
   held: [],
@@ -97,6 +99,7 @@ export function fold(state, event) {
       const samples = [...(state.metrics.get(event.name) ?? []), event].slice(-SAMPLES_KEPT);
       return { ...state, metrics: new Map(state.metrics).set(event.name, samples) };
     }
+    case "figures": return { ...state, figures: new Map(state.figures).set(event.name, event) };
     case "faults": return { ...state, faults: event.faults ?? [] };
     case "message": return withMessage(state, event);
     case "key":

@@ -70,7 +70,7 @@ export class CoursePanel {
   }
 
   /** @param {Course} course */
-  #drawCourse({ lessons, incidents, finished }) {
+  #drawCourse({ lessons, incidents, finished, tracks = [] }) {
     const line = (/** @type {CourseItem & {pack?: string}} */ item) => {
       const kind = lessons.includes(item) ? "lesson" : "incident";
       const done = kind === "lesson" && finished.includes(item.name);
@@ -79,9 +79,16 @@ export class CoursePanel {
       if (kind === "lesson") start.append(" ", element("small", { class: "soft" }, item.name));
       return element("li", {}, start, note);
     };
-    const tracks = [...Map.groupBy([...lessons, ...incidents], ({ track }) => track || "Other")];
-    byId("tracks").replaceChildren(...tracks.map(([track, items]) =>
-      element("div", {}, element("h3", {}, track), element("ul", {}, ...items.map(line)))));
+    const list = (/** @type {string} */ title, /** @type {CourseItem[]} */ items) =>
+      element("div", {}, element("h3", {}, title), element("ul", {}, ...items.map(line)));
+    const byTrack = (/** @type {CourseItem[]} */ items) =>
+      [...Map.groupBy(items, ({ track }) => track || "Other")].map(([track, group]) => list(track, group));
+    const builtIn = lessons.filter(({ pack }) => !pack);
+    const course = tracks.map(({ title, lessons: names }) =>
+      list(title, names.flatMap((name) => builtIn.filter((it) => it.name === name))));
+    const electives = builtIn.filter(({ name }) => !tracks.some((track) => track.lessons.includes(name)));
+    byId("tracks").replaceChildren(...byTrack(lessons.filter(({ pack }) => pack)), ...course, ...byTrack(incidents));
+    byId("electives").replaceChildren(...byTrack(electives));
   }
 
   /** @param {Lesson | undefined} lesson */

@@ -52,14 +52,15 @@ export class SlowMotion {
 
   /** @param {Scene} scene */
   draw({ journal }) {
-    const { clock, held, lesson } = journal.latest;
+    const { clock, held, lesson, incident } = journal.latest;
+    const isExercise = Boolean(lesson?.name || incident);
     this.#warnings = lesson?.controls?.guide?.warnings ?? {};
     if (this.#lessonChanged(lesson?.controls?.began)) this.#panel.close();
-    if (!this.#changed(clock, held)) return;
+    if (!this.#changed(clock, held, isExercise)) return;
     for (const { rate, made } of this.#rates) {
       set(made, { "aria-pressed": rate === clock.rate, "aria-disabled": !clock.changeable });
     }
-    write(byId("remark"), (clock.remark ?? "").replaceAll("`", ""));
+    write(byId("remark"), isExercise && !clock.changeable ? "" : (clock.remark ?? "").replaceAll("`", ""));
     write(byId("go-on"), clock.rate === 0 ? "Advance time" : "Skip to the next event");
     write(byId("held-count"), `${held.length} held`);
     byId("speed").classList.toggle("usual", clock.rate === 1 && clock.changeable);

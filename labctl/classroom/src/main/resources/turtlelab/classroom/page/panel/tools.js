@@ -24,6 +24,7 @@ export class Tools {
     const needed = neededTools(journal.latest);
     const needsGraphs = needed?.includes("graphs") === true;
     if (this.#graphsChanged(needsGraphs)) byId("graphs-toggle").ariaPressed = String(needsGraphs);
+    document.body.classList.toggle("covered", isCovered(journal.latest));
     byId("graphs").classList.toggle("unneeded", byId("graphs-toggle").ariaPressed !== "true");
     document.body.classList.toggle("history", !live || byId("history").ariaPressed === "true");
     if (!this.#changed(needed?.join(), this.#toggle.ariaPressed, isStage)) return;
@@ -35,6 +36,14 @@ export class Tools {
       control.classList.toggle("unneeded", shown !== undefined && !shown.includes(tool));
     }
   }
+}
+
+/**
+ * Whether the participant is to find with commands what the picture would show.
+ * @param {State} state
+ */
+function isCovered(state) {
+  return neededTools(state)?.includes("diagnosis") === true && state.lesson?.unmet !== undefined;
 }
 
 /**

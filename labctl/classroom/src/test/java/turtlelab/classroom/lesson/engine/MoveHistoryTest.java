@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,6 +43,7 @@ class MoveHistoryTest {
                 "step",
                 "",
                 Optional.empty(),
+                Set.of(),
                 Optional.empty(),
                 List.of(),
                 Optional.empty(),

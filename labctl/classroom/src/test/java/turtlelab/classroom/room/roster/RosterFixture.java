@@ -28,7 +28,7 @@ final class RosterFixture {
         var question = new LessonOutline.Question("How many?", List.of("one", "two"), 2);
         return new RoomRoster(
                 store,
-                Map.of("quorum", new LessonOutline(5, 3, Map.of(1, question))),
+                Map.of("quorum", new LessonOutline(5, 3, Map.of(1, question), Map.of(2, "Who leads?"))),
                 List.of("molasses"),
                 () -> now,
                 random);

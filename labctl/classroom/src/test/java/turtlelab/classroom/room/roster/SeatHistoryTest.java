@@ -104,7 +104,7 @@ class SeatHistoryTest {
 
     @Test
     void aSeatAtADeadEndIsStuckUntilItLeavesIt() {
-        report(ada, "quorum", new SeatDetails(0, "Time was resumed.", 0, List.of(), List.of(), "", true));
+        report(ada, "quorum", new SeatDetails(0, "Time was resumed.", 0, List.of(), List.of(), "", true, List.of()));
         assertThat(room.first().state()).isEqualTo(RosterRow.State.STUCK);
 
         report(ada, "quorum", predicting(0));

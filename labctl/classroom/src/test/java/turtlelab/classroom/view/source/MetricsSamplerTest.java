@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import turtlelab.classroom.event.LabEvent;
+import turtlelab.common.client.NodeStatus;
 
 class MetricsSamplerTest {
     private final MetricsSampler sampler = new MetricsSampler("t1");
@@ -28,6 +29,28 @@ class MetricsSamplerTest {
         assertThat(scrape(2, 1002)).contains(sample(Optional.of(500.0)));
         assertThat(scrape(2, 1002)).contains(sample(Optional.empty()));
         assertThat(scrape(1, 10)).contains(sample(Optional.of(100.0)));
+    }
+
+    @Test
+    void theFiguresOfANodeWithoutAResponseAreUnknown() {
+        var full = Optional.of(new NodeStatus(1, 1, 2, 9, 9, 5, false, "3.5.30", false, true, 7));
+        var text = """
+                etcd_mvcc_db_total_size_in_bytes 4e+06
+                etcd_mvcc_db_total_size_in_use_in_bytes 1000
+                etcd_server_quota_backend_bytes 3e+06
+                """;
+        var none = Optional.<Long>empty();
+
+        assertThat(sampler.toFigures(text, full, none))
+                .isEqualTo(new LabEvent.Figures(
+                        "t1",
+                        Optional.of(4_000_000L),
+                        Optional.of(1000L),
+                        Optional.of(3_000_000L),
+                        Optional.of("NOSPACE"),
+                        none));
+        assertThat(sampler.toFigures("", full, Optional.of(5L)))
+                .isEqualTo(new LabEvent.Figures("t1", none, none, none, Optional.empty(), Optional.of(5L)));
     }
 
     @Test

@@ -85,6 +85,15 @@ public final class KubeControlPlane {
         }
     }
 
+    /** Turns the encryption of Secrets on. That stops kube-apiserver, which reads its key only at its start. */
+    public void enableEncryption() throws InterruptedException {
+        var encryption = new KubeEncryption(lab.folder());
+        if (!encryption.isEnabled()) {
+            apiserver.kill();
+            encryption.enable();
+        }
+    }
+
     private void prepare(int port) throws InterruptedException {
         var cluster = new ClusterProbe(lab).settle();
         if (cluster.reports().stream().anyMatch(NodeReport::isDisplaced)) {
@@ -126,6 +135,7 @@ public final class KubeControlPlane {
                     "--etcd-certfile=" + root.certificate(),
                     "--etcd-keyfile=" + root.key()));
         }
+        flags.addAll(new KubeEncryption(lab.folder()).install(folder));
         flags.addAll(more);
         return flags;
     }
