@@ -23,11 +23,13 @@ steps:
     hints:
       - Each row of the examples is one scenario. The lines with `>` say what the client has never received.
       - |
-        If you have only a browser, read how the run ends. The first scenario passes, and the second fails:
+        If you have only a browser, read these lines of the run. The first scenario passes, and the second fails:
 
         ```text
         app recovered from `break-watches app` on its watch config/*
-        app did not recover from `compact-watches app` on its watch config/*
+        Error: watch is canceled by the server
+        watch config/* from now
+        Failed: It catches up when its watches fall behind a compaction
         ```
     solve: [answer: a compaction]
     alternative: [answer: A Compaction]

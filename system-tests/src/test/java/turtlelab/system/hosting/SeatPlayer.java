@@ -37,6 +37,9 @@ final class SeatPlayer {
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{[a-z][a-z0-9.-]*}");
     private static final Pattern ORDER = Pattern.compile("(?m)^(orders/\\d+) (\\S+) \\d{4}-");
 
+    /** What the box says if the command before {@code &&} fails. An exit code may be that of a background command. */
+    private static final String FAILED = "The commands after it were not run.";
+
     /** Where a participant would look for a value, in this order. */
     private static final List<String> LOOKUPS =
             List.of("labctl config", "labctl status", "labctl status --json", "labctl lesson", "labctl lesson hint");
@@ -131,7 +134,7 @@ final class SeatPlayer {
     private void run(Exercise exercise, LessonLine.Run run) throws IOException, InterruptedException {
         var line = spell(exercise, run);
         if (run.fails()) {
-            assertThat(type(line)).as(line).contains("Exit code");
+            assertThat(type(line)).as(line).contains(FAILED);
         } else if (run.command().matches("ctl|etcdctl|kubectl|incident")) {
             awaitSuccess(line); // it may run into an election, or a cluster that refuses new members for five seconds
         } else {
@@ -201,21 +204,21 @@ final class SeatPlayer {
     }
 
     private String awaitSuccess(String line) {
-        return eventually(line + " succeeds", () -> type(line), it -> !it.contains("Exit code"));
+        return eventually(line + " succeeds", () -> type(line), it -> !it.contains(FAILED));
     }
 
     private String succeed(String line) throws IOException, InterruptedException {
         var output = type(line);
-        assertThat(output).as(line).doesNotContain("Exit code");
+        assertThat(output).as(line).doesNotContain(FAILED);
         return output;
     }
 
     /** Other commands may run in the background, so a second command marks the end of this one. */
     private String type(String line) throws IOException, InterruptedException {
         var mark = "end-of-" + ++typed + ".";
-        participant.begin(line + " ; echo " + mark);
+        participant.begin(line + " && echo " + mark);
         var output = participant.read((text, running) -> {
-            boolean hasEnded = text.contains("\n" + mark) && running <= backgroundCommands;
+            boolean hasEnded = (text.contains("\n" + mark) || text.contains(FAILED)) && running <= backgroundCommands;
             if (hasEnded) {
                 backgroundCommands = running;
             }
