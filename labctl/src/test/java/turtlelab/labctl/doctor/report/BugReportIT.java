@@ -19,6 +19,7 @@ import turtlelab.labctl.fixture.LabctlRun;
 import turtlelab.labctl.fixture.RecordingDriver;
 import turtlelab.labctl.fixture.TestLabs;
 import turtlelab.labctl.lab.LabFolder;
+import turtlelab.labctl.lab.LabctlVersion;
 
 /** Tests of {@code labctl doctor --report}. Every planted secret contains "PLANTED". */
 class BugReportIT {
@@ -73,7 +74,7 @@ class BugReportIT {
         install("vagrant", "echo \"vagrant answers $* in $PWD, $VAGRANT_CHECKPOINT_DISABLE\"");
         install("VBoxManage", "echo 'the kernel module is not loaded' >&2; exit 1");
         assertThat(report())
-                .contains("labctl development", "Java " + Runtime.version(), "127.0.0.1/8")
+                .contains("labctl " + LabctlVersion.get(), "Java " + Runtime.version(), "127.0.0.1/8")
                 .contains("vagrant answers plugin list in /, 1", "vagrant answers box list")
                 .contains("the kernel module is not loaded\n(exit code 1)")
                 .contains("== Not installed ==\nvirsh, ")
