@@ -50,6 +50,7 @@ public final class SeatHost implements SeatDirectory, AutoCloseable {
     private final Map<Integer, HostedSeat> seats = new ConcurrentSkipListMap<>();
     private final List<Thread> threads = new CopyOnWriteArrayList<>();
     private final CompletableFuture<UnaryOperator<String>> seatLinks = new CompletableFuture<>();
+    private volatile boolean isClosed;
 
     /** Loads the stored seats; nothing runs before {@link #begin}. */
     public SeatHost(LabWorkspace workspace, HostSettings settings) {
@@ -163,8 +164,10 @@ public final class SeatHost implements SeatDirectory, AutoCloseable {
                 time.pause(SWEEP_INTERVAL); // its lab is being replaced, or the disk is full
             }
         }
-        warnOfFailure(number, seat::remove);
-        seats.remove(number);
+        if (!isClosed) { // otherwise the session may have ended because the next host has taken the seat over
+            warnOfFailure(number, seat::remove);
+            seats.remove(number);
+        }
     }
 
     private record HostedParticipant(RoomParticipant participant, String view) implements RoomParticipant {
@@ -250,6 +253,7 @@ public final class SeatHost implements SeatDirectory, AutoCloseable {
     @Override
     public void close() {
         boolean wasInterrupted = Thread.interrupted();
+        isClosed = true;
         threads.forEach(Thread::interrupt);
         try (var closing = Executors.newVirtualThreadPerTaskExecutor()) {
             seats.forEach((number, seat) -> closing.execute(() -> warnOfFailure(number, seat::close)));
