@@ -64,6 +64,7 @@ public final class LessonSteps {
         if (page().count("#prediction:not([hidden])") > 0) {
             predicts();
         }
+        revealCommands();
         for (int i = 0; i < page().count(".command"); i++) {
             page().click(".command > button", i);
             page().await("the command has run", () -> page().count(".output[data-kind=waiting]") == 0);
@@ -75,6 +76,15 @@ public final class LessonSteps {
             }
         }
         page().awaitText("#unmet.met", "is done.");
+    }
+
+    /** A step that states a goal has its commands in its last hint. */
+    private static void revealCommands() {
+        while (page().count(".command, #choices button") == 0) {
+            int shown = page().count("#hints *");
+            page().press("Hint");
+            page().await("a further hint is shown", () -> page().count("#hints *") > shown);
+        }
     }
 
     @Then("the lesson says {string}")
