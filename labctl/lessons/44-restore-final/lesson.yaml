@@ -42,6 +42,8 @@ steps:
     check:
       - never: { shortcut: used }
         else: labctl has done the restore for you, and at work there is no labctl. Use `etcdutl`.
+      - never: { request: put, key: /registry/pods/default/web }
+        else: A pod was written again by hand, which is no restore.
       - now: { restarted: 1, leader: any }
         else: turtle1 has not been started on another data directory.
       - now: { prefix: /registry/pods/, amount: 2, key: /registry/pods/default/web }
@@ -61,7 +63,11 @@ steps:
       - etcdutl snapshot restore "{scratch}/backup.db" --data-dir "{scratch}/named" --name turtle1 --initial-cluster {peers} --initial-advertise-peer-urls {turtle1.peer}
       - labctl start turtle1 --data-from "{scratch}/named"
     wrong:
-      - etcdutl snapshot restore "{scratch}/backup.db" --data-dir "{scratch}/unused"
+      # The keys are as in the snapshot, but nothing was restored.
+      - labctl ctl put /registry/pods/default/web running
+      - labctl ctl put /registry/pods/default/database running
+      - labctl ctl del /registry/pods/default/intruder
+      - labctl restart turtle1
     near-miss:
       # The data is back, but by labctl's shortcut.
       - labctl restart --from "{scratch}/backup.db"
