@@ -15,7 +15,7 @@ function row(figures, ...fsyncs) {
 }
 
 test("a healthy member has no warning, and keeps its latest fsync time while it is idle", () => {
-  const figures = { dbBytes: 20480, dbInUseBytes: 16384, quotaBytes: 2 ** 31, alarm: "none" };
+  const figures = { dbBytes: 20480, dbInUseBytes: 16384, quotaBytes: 2 ** 31, alarm: "none", tls: false };
   assert.equal(row(figures, 50, 1.25, undefined), "20 kB, 16 kB, 2.1 GB, none, 1.3 ms, none");
 });
 
@@ -26,4 +26,9 @@ test("a full database, an alarm, a slow disk and a near expiry are warnings", ()
 
 test("a member that does not respond has only the date of its certificate", () => {
   assert.equal(row({ certificateExpires: 0 }, 2), "?, ?, ?, ?, ?, expired!");
+});
+
+test("a certificate that cannot be read is unknown, and so is one of a member without figures", () => {
+  assert.equal(row({ tls: true }), "?, ?, ?, ?, ?, ?");
+  assert.equal(memberCells(NOTHING, "t1", DAY).at(-1)?.text, "?");
 });

@@ -118,7 +118,8 @@ public sealed interface LabEvent {
      * What an operator looks at besides the {@link Metrics}. A figure that could not be read is empty.
      *
      * @param alarm {@code none}, {@code NOSPACE} or {@code CORRUPT}
-     * @param certificateExpires when the first of its server and peer certificates does; empty without TLS
+     * @param certificateExpires when the first of its server and peer certificates does; empty without TLS, or if
+     *     neither can be read
      */
     @JsonTypeName("figures")
     record Figures(
@@ -127,6 +128,7 @@ public sealed interface LabEvent {
             Optional<Long> dbInUseBytes,
             Optional<Long> quotaBytes,
             Optional<String> alarm,
+            boolean tls,
             Optional<Long> certificateExpires)
             implements LabEvent {}
 

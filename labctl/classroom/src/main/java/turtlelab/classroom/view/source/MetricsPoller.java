@@ -91,7 +91,8 @@ final class MetricsPoller {
     private void publishFigures(String metrics) {
         var lab = shared.lab().get();
         if (lab.spec().engine() == Engine.ETCD) {
-            shared.listener().accept(List.of(sampler.toFigures(metrics, health.status(), readExpiry(lab))));
+            var figures = sampler.toFigures(metrics, health.status(), lab.spec().tls(), readExpiry(lab));
+            shared.listener().accept(List.of(figures));
         }
     }
 

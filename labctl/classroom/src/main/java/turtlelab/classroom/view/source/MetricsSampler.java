@@ -38,10 +38,11 @@ final class MetricsSampler {
      *
      * @param text empty if the scrape has failed; the latest status is then outdated too
      */
-    LabEvent.Figures toFigures(String text, Optional<NodeStatus> status, Optional<Long> certificateExpires) {
+    LabEvent.Figures toFigures(
+            String text, Optional<NodeStatus> status, boolean tls, Optional<Long> certificateExpires) {
         var alarm = status.filter(_ -> !text.isEmpty()).map(MetricsSampler::nameAlarm);
         return new LabEvent.Figures(
-                node, find(text, DB_SIZE), find(text, DB_IN_USE), find(text, QUOTA), alarm, certificateExpires);
+                node, find(text, DB_SIZE), find(text, DB_IN_USE), find(text, QUOTA), alarm, tls, certificateExpires);
     }
 
     private static String nameAlarm(NodeStatus status) {

@@ -25,7 +25,7 @@
  * @typedef {{type: "metrics", name: string, fsyncMillis?: number, leaderChanges: number,
  *   dbBytes: number}} Metrics
  * @typedef {{type: "figures", name: string, dbBytes?: number, dbInUseBytes?: number, quotaBytes?: number,
- *   alarm?: string, certificateExpires?: number}} Figures
+ *   alarm?: string, tls?: boolean, certificateExpires?: number}} Figures
  * @typedef {{type: "cluster", name: string, id: string}} Cluster
  * @typedef {{type: "flow", from: string, to: string, kinds?: Record<string, number>,
  *   bytes: number}} Flow

@@ -22,7 +22,7 @@ export const COLUMNS = ["size", "in use", "quota", "alarm", "fsync", "TLS"];
  * @returns {MemberCell[]}
  */
 export function memberCells(state, name, time) {
-  const { dbBytes, dbInUseBytes, quotaBytes, alarm, certificateExpires } = state.figures.get(name) ?? {};
+  const { dbBytes, dbInUseBytes, quotaBytes, alarm, tls, certificateExpires } = state.figures.get(name) ?? {};
   const latest = state.metrics.get(name)?.findLast(({ fsyncMillis }) => fsyncMillis !== undefined);
   const fsyncMillis = dbBytes === undefined ? undefined : latest?.fsyncMillis;
   return [
@@ -31,7 +31,7 @@ export function memberCells(state, name, time) {
     { text: formatBytes(quotaBytes), isWarning: false },
     { text: alarm ?? UNKNOWN, isWarning: alarm !== undefined && alarm !== "none" },
     { text: formatMillis(fsyncMillis), isWarning: (fsyncMillis ?? 0) > SLOW_FSYNC_MILLIS },
-    describeExpiry(certificateExpires, time),
+    tls === false ? { text: "none", isWarning: false } : describeExpiry(certificateExpires, time),
   ];
 }
 
@@ -52,7 +52,7 @@ function formatMillis(millis) {
  * @param {number} time
  */
 function describeExpiry(expires, time) {
-  if (expires === undefined) return { text: "none", isWarning: false };
+  if (expires === undefined) return { text: UNKNOWN, isWarning: false };
   if (expires <= time) return { text: "expired", isWarning: true };
   const days = Math.ceil((expires - time) / DAY);
   return { text: days === 1 ? "1 day" : `${days} days`, isWarning: days < EXPIRY_DAYS };

@@ -41,16 +41,17 @@ class MetricsSamplerTest {
                 """;
         var none = Optional.<Long>empty();
 
-        assertThat(sampler.toFigures(text, full, none))
+        assertThat(sampler.toFigures(text, full, false, none))
                 .isEqualTo(new LabEvent.Figures(
                         "t1",
                         Optional.of(4_000_000L),
                         Optional.of(1000L),
                         Optional.of(3_000_000L),
                         Optional.of("NOSPACE"),
+                        false,
                         none));
-        assertThat(sampler.toFigures("", full, Optional.of(5L)))
-                .isEqualTo(new LabEvent.Figures("t1", none, none, none, Optional.empty(), Optional.of(5L)));
+        assertThat(sampler.toFigures("", full, true, Optional.of(5L)))
+                .isEqualTo(new LabEvent.Figures("t1", none, none, none, Optional.empty(), true, Optional.of(5L)));
     }
 
     @Test
