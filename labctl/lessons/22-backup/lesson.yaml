@@ -36,6 +36,8 @@ steps:
         A restore replaces the whole store, so every write since the snapshot is lost. The interval
         between backups is the amount of data that you accept to lose.
     check:
+      - never: { request: put, key: orders/1 }
+        else: An order was written again by hand, which is no restore.
       - now: { prefix: orders/, amount: 2 }
         else: The orders are not back. Start the members on their restored data.
       - now: { key: invoices/1, value: none }
@@ -70,8 +72,11 @@ steps:
       - labctl start turtle1 --data-from "{scratch}/one"
       - labctl replace turtle2
       - labctl replace turtle3
-    wrong:                           # a restore only writes a directory
-      - etcdutl snapshot restore "{scratch}/backup.db" --data-dir "{scratch}/unused" --name turtle1 --initial-cluster {peers} --initial-advertise-peer-urls {turtle1.peer}
+    wrong:                           # the keys are as in the snapshot, but nothing was restored
+      - labctl ctl put orders/1 tea
+      - labctl ctl put orders/2 cake
+      - labctl ctl del invoices/1
+      - labctl restart
     near-miss:
       # One member is restored, as a cluster of its own.
       - labctl stop

@@ -44,6 +44,8 @@ steps:
         Its watch resumes after the last revision that it saw, and a restore sends no delete events.
         The cache also misses new writes, until the revision has passed that number again.
     check:
+      - never: { request: del, key: /registry/configmaps/default/late }
+        else: The config map late was deleted by hand, which is no restore.
       - now: { key: /registry/configmaps/default/late, value: none, restarted: 1 }
         else: etcd should run on the restored data, without late.
       - now: { key: /registry/configmaps/default/early }
@@ -70,6 +72,7 @@ steps:
     near-miss:
       # The object is deleted instead of restoring.
       - kubectl delete configmap late
+      - labctl restart
   - name: bump
     check:
       - now: { metric: etcd_debugging_mvcc_compact_revision, amount: at least 1000 }
