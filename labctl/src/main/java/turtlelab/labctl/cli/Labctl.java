@@ -68,6 +68,7 @@ public final class Labctl implements CliSession.Source, CommandInterpreter {
 
     /** Runs labctl, or etcdctl where the launcher asks for it, on this process's streams. */
     public static void main(String... given) {
+        Thread.currentThread().setUncaughtExceptionHandler((_, error) -> exitAfter(error));
         var args = takeDebugFlag(readArguments(given));
         UserLocale.findUndecoded(args).ifPresent(it -> {
             System.err.println((isEtcdctl() ? "Error: " : "labctl: ") + it);
@@ -81,6 +82,15 @@ public final class Labctl implements CliSession.Source, CommandInterpreter {
         // this thread needs last.
         Thread.ofPlatform().daemon().name("preload").start(isClient ? GrpcChannels::preload : LabFolder::preload);
         System.exit(new Labctl(session(System.getenv(), Path.of("").toAbsolutePath())).run(args));
+    }
+
+    /** Without the exit, the threads of a library would keep the JVM alive after its main thread has died. */
+    private static void exitAfter(Throwable error) {
+        try {
+            error.printStackTrace(System.err);
+        } finally {
+            System.exit(ExitCodes.UNAVAILABLE);
+        }
     }
 
     private static List<String> readArguments(String... given) {
