@@ -38,12 +38,17 @@ final class ViewCost {
         var keys = new LinkedBlockingQueue<Long>(1);
         var events = URI.create(args[1]).toURL().openStream();
         var lines = new BufferedReader(new InputStreamReader(events, UTF_8)).lines();
-        Thread.startVirtualThread(() -> lines.filter(it -> it.contains("\"key\":\"late\",\"value\""))
-                .forEach(_ -> keys.add(System.nanoTime())));
+        Thread.startVirtualThread(
+                () -> lines.filter(ViewCost::isChangeOfKey).forEach(_ -> keys.add(System.nanoTime())));
         measureLatency(urls.getFirst(), keys);
         try (var connections = BenchConnections.open(new BenchTargets(urls, Tls.NONE), urls.size())) {
             measureThroughput(args[0], connections);
         }
+    }
+
+    /** The events of the Raft logs name the key too, once for each node. */
+    private static boolean isChangeOfKey(String event) {
+        return event.contains("\"type\":\"key\"") && event.contains("\"key\":\"late\"");
     }
 
     private static void measureLatency(String url, BlockingQueue<Long> keys) throws InterruptedException {
