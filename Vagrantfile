@@ -1,25 +1,27 @@
-# The virtual machines of the lab in lab.yaml. The manual is docs/guide/vagrant.md, and bootstrap/README.md tells
-# what happens in which order.
+# This file creates one virtual machine for each node in lab.yaml. The manual is docs/guide/vagrant.md, and
+# bootstrap/README.md lists the steps of `vagrant up` in their order.
 #
-#   vagrant up       creates and provisions them, and starts no daemon
-#   labctl start     starts all daemons; without labctl: vagrant provision --provision-with start
+#   vagrant up       creates the machines and installs the programs, but starts no daemon
+#   labctl start     starts all daemons; on a host without labctl, use `vagrant provision --provision-with start`
+#
+# These variables change what `vagrant up` creates:
 #
 #   TURTLES=5              the number of machines: 1, 3, 5 or 7
-#   LAB_NET=192.168.56     another network, here one that VirtualBox lets the host join
-#   LAB_BOX=almalinux/10   another box: a name, or the URL of a file or catalog
-#   LAB_MEMORY=2048        megabytes for each machine
-#   LAB_ACCELERATION=none  without hardware virtualization (libvirt only; slow)
+#   LAB_NET=192.168.56     the network of the machines; under VirtualBox, the host can reach this one directly
+#   LAB_BOX=almalinux/10   the box: a name, or the URL of a box file or of a catalog
+#   LAB_MEMORY=2048        the memory of each machine, in megabytes
+#   LAB_ACCELERATION=none  emulate the CPU, on a host without hardware virtualization (libvirt only, and slow)
 Vagrant.require_version ">= 2.3.0"
 require_relative "bootstrap/vagrant/plugin"
 
 lab = TurtleLab::LabConfig.load(__dir__)
 TurtleLab::ProviderPreflight.warn_of_unknown_virtualbox(lab)
 
-# The hardware and the network adapter of a machine on the lab's network.
+# Gives a machine its memory, its CPUs, and a network adapter on the lab's private network.
 def describe_machine(lab, machine, name, address)
   arm = TurtleLab::BoxSelector.new(lab).arm?
   machine.vm.hostname = name
-  # CentOS Stream 10 has no ifcfg files, which Vagrant would write, so bootstrap/network.sh sets the address.
+  # Vagrant would write the address into an ifcfg file, which CentOS Stream 10 ignores. bootstrap/network.sh sets it.
   machine.vm.network :private_network,
     ip: address, netmask: "255.255.255.0", auto_config: false,
     virtualbox__intnet: lab.host_only? ? false : lab.internal_network,
@@ -28,13 +30,13 @@ def describe_machine(lab, machine, name, address)
 
   machine.vm.provider :virtualbox do |virtualbox|
     virtualbox.memory = lab.memory
-    virtualbox.cpus = arm ? 2 : 1 # EFI guests can hang with one
+    virtualbox.cpus = arm ? 2 : 1 # a guest with EFI firmware can hang if it has only one CPU
     virtualbox.linked_clone = true
     virtualbox.check_guest_additions = false
   end
 
   machine.vm.provider :libvirt do |libvirt|
-    libvirt.qemu_use_session = false # Fedora's default, a user session, has no private networks
+    libvirt.qemu_use_session = false # Fedora defaults to a user session, which cannot create private networks
     libvirt.memory = lab.memory
     libvirt.cpus = 1
     libvirt.graphics_type = "none"
@@ -43,7 +45,7 @@ def describe_machine(lab, machine, name, address)
       libvirt.machine_type = "virt"
       libvirt.machine_arch = "aarch64"
       libvirt.loader = "/usr/share/AAVMF/AAVMF_CODE.fd"
-      # Without it, the loader is no UEFI firmware to libvirt, which then refuses ACPI.
+      # libvirt treats the loader as UEFI firmware only if there is an NVRAM file, and ACPI needs UEFI on arm64.
       libvirt.nvram = "/var/lib/libvirt/qemu/nvram/#{lab.network_name}-#{name}_VARS.fd"
       libvirt.features = ["acpi"]
       libvirt.cpu_mode = "host-passthrough"
@@ -61,7 +63,7 @@ def describe_machine(lab, machine, name, address)
   machine.vm.provider(:parallels) { |parallels| parallels.memory = lab.memory }
 end
 
-# Each provider has boxes of its own.
+# Chooses a machine's box for each provider, because a box that was built for one does not work with another.
 def choose_box(lab, machine, name)
   boxes = TurtleLab::BoxSelector.new(lab)
   boxes.for_machine(name, :other).apply_to(machine.vm)
@@ -70,7 +72,7 @@ def choose_box(lab, machine, name)
   end
 end
 
-# Connects a machine of your own to the nodes. The last number of its address is `number`.
+# Puts a machine of your own on the lab's network, with an address that ends in `number`.
 def join_lab(lab, machine, name, number)
   address = "#{lab.prefix}.#{number}"
   choose_box(lab, machine, name) unless machine.vm.box.is_a?(String)
@@ -89,7 +91,7 @@ Vagrant.configure("2") do |config|
       choose_box(lab, machine, node["name"])
       describe_machine(lab, machine, node["name"], node["vm"])
 
-      # The host cannot join an internal network. These rules lead to the guest's NAT address.
+      # The host cannot reach VirtualBox's internal network, so each node's ports are forwarded to the host.
       machine.vm.provider :virtualbox do |_, override|
         %w[client peer ssh].each do |port|
           override.vm.network :forwarded_port, auto_correct: true, **lab.forwarding(node, port)
@@ -103,13 +105,14 @@ Vagrant.configure("2") do |config|
         trigger.name = "check the host and build the programs"
         trigger.ruby { |_, vm| TurtleLab::HostPreflight.new(lab, vm).run(config.vm.box) }
       end
-      # Vagrant counts a failed provisioning as done. "always" lets the next `vagrant up` finish it.
+      # Vagrant does not repeat a provisioner that has failed. Running it "always" until it has succeeded once
+      # lets the next `vagrant up` finish the work.
       done = TurtleLab::MachineRecord.provisioned?(lab.root, node["name"])
       machine.vm.provision "node", type: :turtle_node, run: done ? "once" : "always"
       machine.vm.provision "start", type: :turtle_start, run: "never"
     end
   end
 
-  # For a machine that runs your application, and reaches the nodes by their names, remove the # below.
+  # Uncomment the next line to add a machine for your application. It can reach the nodes by their names.
   # config.vm.define("client") { |machine| join_lab(lab, machine, "client", 100) }
 end

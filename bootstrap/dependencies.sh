@@ -1,5 +1,5 @@
 #!/bin/sh
-# dependencies.sh faults|java|jdk: installs from the distribution's repositories what is missing.
+# dependencies.sh faults|java|jdk: installs missing packages from the distribution's repositories.
 #
 #   faults   nft, tc and the netem module, which network faults use, and strace for etcd's disk faults
 #   java     a Java 25 runtime; prints its home
@@ -37,7 +37,7 @@ install_netem() {
         "(vagrant reload)" >&2
 }
 
-java_home() { # PROGRAM; links come first, since they survive an update
+java_home() { # PROGRAM; it prefers a symbolic link, whose path survives an update of Java
     for home in /usr/lib/jvm/jre-25* /usr/lib/jvm/*-25*; do
         if [ -x "$home/bin/$1" ]; then echo "$home"; return 0; fi
     done

@@ -14,12 +14,12 @@ MIN_FREE_MB=100
 unit=turtled
 [ ! -e /etc/etcd/provisioned ] || unit=etcd
 
-# Each of the at most six queries has a deadline, since the machine may be thrashing.
+# Each query has a deadline, since the machine may be thrashing.
 query() { timeout -k 1 10 "$@"; }
 
 matches() { printf '%s\n' "$1" | grep -Eq "$2"; } # TEXT PATTERN
 
-# Indented, so that no log line can pass for a "fix:" line.
+# Log lines are indented, so that labctl cannot mistake one for a "fix:" line.
 show() { # TITLE LINES TEXT
     [ -n "$3" ] || return 0
     echo "$1:"
@@ -28,20 +28,20 @@ show() { # TITLE LINES TEXT
 
 fix() { echo "fix: $*"; }
 
-# Only since the latest start: an earlier failure may have been mended.
+# Only the journal since the latest start counts, because an earlier failure may have been fixed.
 read_journal() {
     query journalctl --quiet --no-pager --boot --unit="$unit" --output=cat --lines=300 |
         awk '/^Starting (turtled|etcd)/ { n = 0 } NF { line[n++] = $0 }
              END { for (i = 0; i < n; i++) print line[i] }'
 }
 
-# Denials arrive here if auditd does not run.
+# SELinux denials go to the kernel's log if auditd does not run.
 read_kernel_log() {
     query journalctl --quiet --no-pager --boot --output=cat --since="-${RECENT_SECONDS}s" \
         --lines=2000 _TRANSPORT=kernel _TRANSPORT=audit
 }
 
-# Not by ausearch, which may be missing. A record has its time as "msg=audit(SECONDS.MILLIS:ID)".
+# ausearch may be missing, so the log is read directly. A record has its time as "msg=audit(SECONDS.MILLIS:ID)".
 read_denials() {
     query tail -n 5000 "$AUDIT_LOG" |
         awk -F '[(.]' -v since=$(($(date +%s) - RECENT_SECONDS)) \
@@ -106,7 +106,7 @@ explain_installation() {
     if [ "$(query systemctl is-enabled "$unit")" = masked ]; then
         fix "the unit is masked: in the machine, run \`sudo systemctl unmask $unit\`"
     elif [ "$unit" = etcd ]; then
-        return # labctl has run its program before the start
+        return # labctl has already tested etcd's program before the start
     elif matches "$failure" 'status=217/USER'; then
         fix "the user turtled is missing: in the machine, run" \
             "\`sudo /usr/lib/turtled/bin/account make\`"

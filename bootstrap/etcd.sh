@@ -1,8 +1,8 @@
 #!/bin/sh
 # etcd.sh prepare: creates the user, the folders and the unit of real etcd, as a distribution's package does.
-# etcd.sh activate FOLDER: installs the programs of FOLDER in /usr/bin, unless it was the last to be activated.
+# etcd.sh activate FOLDER: installs the programs of FOLDER in /usr/bin, unless they are installed already.
 #
-# It starts and enables nothing, and repeating it changes nothing. labctl carries a copy, and uploads the programs.
+# The script starts no service, and can safely be run again. labctl has a copy of it, and uploads etcd's programs.
 set -eu
 PATH=$PATH:/usr/sbin:/sbin
 unit=/usr/lib/systemd/system/etcd.service
@@ -13,11 +13,11 @@ print_unit() {
 Description=etcd, one node of a Turtle Lab
 After=network-online.target
 Wants=network-online.target
-# Exercises kill and start it often.
+# Exercises kill and start etcd often, so systemd must not limit the number of starts.
 StartLimitIntervalSec=0
 
 [Service]
-# Not notify: etcd reports readiness only with a quorum, so the start of the first member would not return.
+# With Type=notify, starting the first member would hang, because etcd reports readiness only with a quorum.
 Type=exec
 User=etcd
 Group=etcd
@@ -53,13 +53,14 @@ prepare() {
     systemctl daemon-reload
 }
 
-# They are copies: SELinux lets a service leave systemd's domain only through a regular file in /usr/bin.
+# The programs are copied and not linked, because SELinux lets a service leave systemd's domain only through a
+# regular file in /usr/bin.
 activate() { # FOLDER
     active=${1%/*}/active
     if [ -x /usr/bin/etcd ] && [ "$(readlink "$active")" = "$1" ]; then return 0; fi
     rm -f "$active"
     for name in etcd etcdctl etcdutl; do
-        rm -f "/usr/bin/$name" # perhaps a link to labctl's program of that name
+        rm -f "/usr/bin/$name" # it may be a link to labctl's own program of that name
         [ -e "$1/$name" ] || continue
         install -m 0755 "$1/$name" /usr/bin
         label "/usr/bin/$name"

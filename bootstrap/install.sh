@@ -1,12 +1,10 @@
 #!/bin/sh
-# install.sh [FOLDER]: makes this machine able to be a turtle. Once per image; Packer runs it.
-# install.sh --uninstall: takes everything back but what was stored here, and says where that is.
+# install.sh [FOLDER]: installs turtled and labctl on this machine, and opens their ports. Vagrant and Packer run it.
+# install.sh --uninstall: removes both programs. It keeps the data and any edited settings, and says where they are.
 #
-# Installs turtled and labctl (which speaks etcdctl, too) from the packages in FOLDER, by default
-# the script's own: from turtlelab.tar.gz (see packaging/bundle), by dnf or dpkg where FOLDER has
-# something for them, else from the archives of each program. Starts and enables nothing:
-# provision.sh makes a node of the machine.
-# Repeating it changes nothing.
+# FOLDER is by default the one that holds this script. The script installs the first of these that it finds there:
+# turtlelab.tar.gz (from packaging/bundle), RPMs, Debian packages, or one archive for each program.
+# It starts no service, and can safely be run again. Afterwards, provision.sh makes the machine a node.
 set -eu
 
 usage() {
@@ -20,7 +18,7 @@ fail() {
     exit 1
 }
 
-# The newest package of this name in the folder.
+# Prints the newest file in the folder that matches a pattern.
 package() {
     found=$(find "$folder" -maxdepth 1 -name "$1" | LC_ALL=C sort -V | tail -n 1)
     [ -n "$found" ] || fail "no $1 in $folder: ./mvnw -Ppackages -DskipTests package" \
@@ -28,8 +26,8 @@ package() {
     echo "$found"
 }
 
-# What an archive has brought would be in nobody's list of files.
-leave_archives() {
+# Removes what archives have installed, because a package manager would neither update nor remove those files.
+remove_archives() {
     for program in turtled labctl; do
         if [ -e "/usr/lib/$program.installed" ]; then
             rm -rf "/usr/lib/$program" "/usr/lib/$program.installed"
@@ -37,20 +35,20 @@ leave_archives() {
     done
 }
 
-# All it needs is in the packages and in the base system, so it works without a network.
+# The RPMs depend only on the base system, so dnf needs no repository and no network.
 by_dnf() {
     turtled=$(package "turtled-*.rpm") && labctl=$(package "labctl-*.rpm")
-    leave_archives
+    remove_archives
     dnf install -y --quiet --disablerepo='*' --nogpgcheck "$turtled" "$labctl" ||
-        fail "dnf cannot install the packages; what it said stands above"
+        fail "dnf cannot install the packages: see its output above"
 }
 
 by_dpkg() {
     kind=$(dpkg --print-architecture)
     turtled=$(package "turtled_*_$kind.deb") && labctl=$(package "labctl_*_$kind.deb")
-    leave_archives
+    remove_archives
     dpkg --install --skip-same-version "$turtled" "$labctl" ||
-        fail "dpkg cannot install the packages; what it said stands above"
+        fail "dpkg cannot install the packages: see its output above"
 }
 
 from_archive() {
@@ -74,7 +72,7 @@ by_archives() {
     register
 }
 
-# For a bundle without a runtime, or with one for another CPU or a newer C library.
+# Uses the distribution's Java if the bundle has no runtime, or has one for another CPU or a newer C library.
 use_system_java() { # PROGRAM TRAINING_CLASS
     if "/usr/lib/$1/runtime/bin/java" -version >/dev/null 2>&1; then return 0; fi
     java=$(sh "$here/dependencies.sh" java)
@@ -108,7 +106,7 @@ by_bundle() {
     sha256sum <"$folder/turtlelab.tar.gz" | cut -d ' ' -f 1 >"$bundle_checksum"
 }
 
-# What the scripts of a package would do. tar does not set SELinux labels.
+# Does what a package's scripts would do. It also restores the SELinux labels, which tar does not set.
 register() {
     if command -v restorecon >/dev/null; then
         restorecon -R /usr/bin/turtled /usr/lib/turtled /usr/lib/labctl /etc/turtled \
@@ -119,7 +117,7 @@ register() {
     if [ -d /run/systemd/system ]; then systemctl daemon-reload; fi
 }
 
-# Clients and peers come from the other machines of the lab.
+# The firewall must let clients and peers in from the other machines of the lab.
 opened=/etc/turtled/opened-ports
 open_ports() {
     command -v firewall-offline-cmd >/dev/null || return 0
@@ -135,7 +133,7 @@ open_ports() {
 close_ports() {
     [ -e "$opened" ] || return 0
     while read -r port; do
-        firewall-offline-cmd --remove-port="$port" >/dev/null || true # somebody has closed it
+        firewall-offline-cmd --remove-port="$port" >/dev/null || true # the port may have been closed already
     done <"$opened"
     rm "$opened"
     if systemctl is-active --quiet firewalld; then systemctl reload firewalld; fi
@@ -166,7 +164,7 @@ remove_labctl() {
     done
 }
 
-# Settings that nobody has changed are no more than the archive's.
+# The settings file is deleted only if it has never been edited.
 remove_turtled() {
     service=/usr/lib/systemd/system
     if [ -d /run/systemd/system ]; then systemctl --no-reload disable --now turtled; fi

@@ -1,7 +1,7 @@
 #!/bin/sh
 # network.sh IP [NAME=IP...]: connects this machine to the lab's network. Its idle network link takes the address IP,
 # and /etc/hosts gets the given names. provision.sh runs it for a node, and the Vagrantfile for any other machine.
-# Repeating it changes nothing.
+# It can safely be run again.
 set -eu
 
 fail() {
@@ -16,7 +16,7 @@ esac
 address=$1
 shift
 
-# Our lines come first: some tools write "127.0.1.1 NAME", and a node would hear only itself there.
+# The lab's lines come first, because some tools add "127.0.1.1 NAME", at which no other node could reach this one.
 write_host_names() { # NAME=IP...
     {
         for host; do echo "${host#*=} ${host%%=*} # turtlelab"; done
@@ -26,7 +26,7 @@ write_host_names() { # NAME=IP...
     rm /etc/hosts.new
 }
 
-# Vagrant's SSH comes through such a link, which has no default route on an isolated network.
+# A link with TCP connections is in use even without a default route, since Vagrant's SSH may come through it.
 has_connections() { # LINK
     for own_address in $(ip -o -4 addr show dev "$1" | sed 's|.* inet \([0-9.]*\).*|\1|'); do
         if ss -Htn state established src "$own_address" | grep -q .; then return 0; fi

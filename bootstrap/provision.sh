@@ -1,11 +1,12 @@
 #!/bin/sh
-# provision.sh IP NAME: makes this machine the node NAME of the lab, answering at IP. Once per node;
-# Vagrant runs it. Leaves turtled disabled and stopped: `labctl start` starts all nodes together,
-# once every machine has the stamp that this script writes last.
+# provision.sh IP NAME: makes this machine the lab's node NAME, with the address IP. Vagrant runs it after install.sh.
 #
-# The lab stands in /etc/turtled/lab.yaml. Settings are composed by labctl, as everywhere. Repeating
-# it changes nothing. With LAB_PROVIDER=virtualbox the node also listens on its NAT address.
-# With LAB_ENGINE=etcd it is a node of real etcd, whose programs `labctl start` installs.
+# It reads the lab from /etc/turtled/lab.yaml, and asks labctl for the node's settings. It leaves the daemon stopped
+# and disabled, and finally writes the file `provisioned`. `labctl start` starts all nodes together, once every machine
+# has that file. The script can safely be run again.
+#
+# With LAB_PROVIDER=virtualbox, the node also listens on its NAT address. With LAB_ENGINE=etcd, the node runs real
+# etcd, whose programs `labctl start` installs.
 set -eu
 
 usage() {
@@ -37,7 +38,7 @@ command -v labctl >/dev/null || fail "no labctl here: run install.sh first"
 
 settings=$(labctl config "$name" --lab "$lab" --driver vagrant) || exit 1
 
-# value KEY: what the settings say
+# value KEY: prints the value of one of the node's settings.
 value() {
     echo "$settings" | sed -n "s/^$1=\"\\(.*\\)\"\$/\\1/p"
 }
@@ -49,7 +50,7 @@ case $own in
     *) fail "$name answers at $own in $lab, not at $address: which is right?" ;;
 esac
 
-# replace FILE: by stdin, in one step, and only where it differs; keeps the file's rights
+# replace FILE: writes stdin to the file, unless it has that content already. An existing file keeps its permissions.
 replace() {
     cat >"$1.new" || fail "cannot write $1.new: is the disk full? (df -h /)"
     if cmp -s "$1.new" "$1"; then
@@ -77,13 +78,13 @@ open_ports() {
     done
 }
 
-# What cannot run here is told now, and not when the lab starts; and whatever its start reads from
-# the disk has been read.
-runs() {
+# A turtled that cannot run on this machine should fail the provisioning, and not the later start of the lab.
+# Running it once also loads its files into the page cache, which shortens that start.
+check_turtled_runs() {
     said=$(turtled --version 2>&1) || fail "turtled does not run on this machine: $said"
 }
 
-# The login message. labctl prints it too, when it is asked for a lab in this machine.
+# Writes the login message. labctl prints it too, if a user runs a command here that belongs on the host.
 describe_the_machine() {
     mkdir -p /etc/motd.d
     replace /etc/motd.d/turtlelab <<TEXT
@@ -102,7 +103,7 @@ describe_the_machine
 sh "$(dirname "$0")/network.sh" "$address" $(echo "$cluster" | tr ',' '\n' | sed 's|=http://\([^:]*\):.*|=\1|')
 open_ports
 if [ ! -e "$stamp" ]; then
-    if [ "$engine" = etcd ]; then sh "$(dirname "$0")/etcd.sh" prepare; else runs; fi
+    if [ "$engine" = etcd ]; then sh "$(dirname "$0")/etcd.sh" prepare; else check_turtled_runs; fi
     echo "$settings" | sed "/^ETCD_DATA_DIR=/s/turtled/$engine/" | replace "$conf"
     systemctl disable --quiet "$engine.service"
     echo "$engine" | replace "$stamp"

@@ -1,6 +1,5 @@
-// Since 1.10 Packer brings no builder with it, and wants that of every source even with -only.
-// `packer init packer` installs these.
-// To use the plugins that an older Packer bundles, leave this file out. 1.6 rejects this block.
+// `packer init packer` installs these plugins. Packer 1.10 and later bundle no builders, and require the plugin of
+// every source even if -only selects one. Older versions bundle them, and are run without this file, which 1.6 rejects.
 packer {
   required_plugins {
     qemu = {

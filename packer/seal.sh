@@ -7,7 +7,7 @@ set -eu
 [ $# -eq 0 ] || { echo "usage: seal.sh" >&2; exit 2; }
 [ "$(id -u)" -eq 0 ] || { echo "seal.sh: needs root: sudo $0" >&2; exit 1; }
 
-# cloud-init has bound the link to this machine's hardware address.
+# cloud-init's network settings name the MAC address of the build machine, and would not match another machine.
 rm -f /etc/network/interfaces.d/50-cloud-init /etc/netplan/50-cloud-init.yaml \
     /etc/NetworkManager/system-connections/cloud-init-*.nmconnection \
     /etc/sysconfig/network-scripts/ifcfg-eth* /etc/udev/rules.d/70-persistent-net.rules
@@ -40,7 +40,7 @@ rm -f /etc/ssh/ssh_host_*
 # Stream 10's cloud image names interfaces by PCI slot, which differs between Packer and Vagrant.
 if command -v grubby >/dev/null; then grubby --update-kernel=ALL --args=net.ifnames=0; fi
 
-# The first link asks for its address, whatever hardware it has.
+# The first network interface gets its address by DHCP, whatever its MAC address is.
 if command -v nmcli >/dev/null; then
     profile=/etc/NetworkManager/system-connections/management.nmconnection
     install -m 0600 /dev/null "$profile"

@@ -1,5 +1,6 @@
-// Bakes the one image that all turtles boot from: a release's base, turtled and labctl installed, no
-// node yet. What a release is stands in releases/*.pkrvars.hcl; see README.md.
+// This template builds the image from which all machines of a lab boot: an operating system with turtled and labctl
+// installed. The image has no node's settings, which Vagrant adds later. Each file in releases/ names an operating
+// system and where to download it. README.md explains how to build.
 
 variable "release" { type = string }
 variable "version" { // prefix of the box version; default: the project's version
@@ -63,7 +64,7 @@ variable "packages" { // a folder of RPMs, .deb files or archives; default: pack
 
 locals {
   output = "packer/output"
-  // Unique, so that the files of an aborted build never block the next one.
+  // Each build has its own work folder, so that the files of an aborted build never block the next one.
   work   = "${local.output}/build-${uuidv4()}"
   upload = "/var/tmp/turtlelab"
   bundle = "packaging/target/bundle/turtlelab.tar.gz"
@@ -77,7 +78,7 @@ locals {
   machine     = local.arm ? "virt" : "q35"
   qemu_binary = var.qemu_binary != "" ? var.qemu_binary : "qemu-system-${var.arch}"
 
-  // Without Debian's or Fedora's package, QEMU finds the bare name in its own data folder.
+  // If the host lacks Debian's or Fedora's firmware package, QEMU looks for its own firmware in its data folder.
   aavmf    = "/usr/share/AAVMF/AAVMF_CODE.fd"
   uefi     = fileexists(local.aavmf) ? local.aavmf : "edk2-aarch64-code.fd"
   firmware = var.firmware == "" && local.arm ? local.uefi : var.firmware
@@ -92,13 +93,13 @@ locals {
     ["-device", "usb-kbd"],
   ]
   qemu = concat([["-cpu", var.cpu]], local.bios, local.arm ? local.virt : [])
-  // Tells cloud-init where its user-data is; the {{ }} are Packer's, at boot.
+  // Tells cloud-init where to fetch its user-data. Packer fills in the {{ }} when it boots the machine.
   seed = "type=1,serial=ds=nocloud-net;s=http://{{ .HTTPIP }}:{{ .HTTPPort }}/"
   // Lets the installer fetch the kickstart from the host. Plugins before 1.1.0 do not set it.
   reach_host = ["modifyvm", "{{ .Name }}", "--nat-localhostreachable1", "on"]
 }
 
-// A cloud image, which learns from http/user-data who may log in.
+// This source boots the release's cloud image, in which http/user-data creates the user vagrant.
 source "qemu" "cloud" {
   iso_url          = var.source_url
   iso_checksum     = var.source_checksum
@@ -123,7 +124,7 @@ source "qemu" "cloud" {
   shutdown_command = "sudo systemctl poweroff"
 }
 
-// The release's boot ISO, installed by http/ks.cfg over the network.
+// This source boots the release's ISO, and installs the system over the network as http/ks.cfg says.
 source "qemu" "iso" {
   iso_url          = var.iso_url
   iso_checksum     = var.iso_checksum
@@ -171,7 +172,7 @@ source "virtualbox-iso" "iso" {
   vboxmanage           = [local.reach_host]
 }
 
-// Apple silicon.
+// This source installs the release's ISO in VirtualBox on Apple silicon.
 source "virtualbox-iso" "arm64" {
   iso_url              = var.iso_url
   iso_checksum         = var.iso_checksum

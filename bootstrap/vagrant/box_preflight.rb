@@ -34,7 +34,7 @@ module TurtleLab
 
     private
 
-    # Nil unless the source is a catalog, as Vagrant decides it.
+    # Returns the catalog, or nil if Vagrant would treat the source as a box file.
     def catalog_text
       case @box.url
       when %r{\Afile://(.*)} then read_file(Regexp.last_match(1))

@@ -27,7 +27,7 @@ module TurtleLab
       "#{RbConfig::CONFIG["host_cpu"]} #{Etc.uname[:version]}".match?(/arm64|aarch64/i)
     end
 
-    # As catalogs spell it.
+    # Returns the CPU's architecture as box catalogs spell it.
     def architecture
       arm? ? "arm64" : "amd64"
     end

@@ -13,7 +13,7 @@ module TurtleLab
     BESIDE_MODULES = %w[.mvn LICENSE README.md Vagrantfile bootstrap docs labs mvnw
                         pom.xml].freeze
     BUILD_TIMEOUT = 3600
-    # libvirt brings machines up in parallel.
+    # The build needs a lock, because libvirt brings machines up in parallel.
     LOCK = Mutex.new
 
     def initialize(root)

@@ -3,7 +3,7 @@ require "shellwords"
 module TurtleLab
   # Runs commands as root in a machine and shows their output.
   class GuestShell
-    # Not in /tmp, which may be in memory.
+    # Uploads do not go to /tmp, which may be held in memory.
     FOLDER = "/var/tmp/turtlelab".freeze
 
     def initialize(machine)
@@ -42,7 +42,7 @@ module TurtleLab
 
     private
 
-    # Not uploaded: the disk may be full.
+    # The script is not uploaded as a file, because the machine's disk may be full.
     def diagnose
       script = Shellwords.escape(File.read(File.expand_path("../diagnose.sh", __dir__)))
       output = +""

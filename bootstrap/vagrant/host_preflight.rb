@@ -3,7 +3,7 @@ require "set"
 module TurtleLab
   # Runs before `vagrant up` touches a machine, so that errors come before any download.
   class HostPreflight
-    # libvirt brings machines up in parallel.
+    # The checks need a lock, because libvirt brings machines up in parallel.
     LOCK = Mutex.new
     PRINTED = Set.new
 
@@ -34,7 +34,7 @@ module TurtleLab
 
     private
 
-    # The machines of this command were defined by the old lab.
+    # This command has already defined its machines from the old lab, so it cannot go on.
     def check_not_ended
       return unless @lab.ended?
 
@@ -91,7 +91,7 @@ module TurtleLab
       BoxPreflight.new(@machine, @box, @boxes.architecture).run unless box_added?
     end
 
-    # Not `machine.box`: an earlier machine of this command may have added it since.
+    # `machine.box` may be outdated, since an earlier machine of this command may have added the box.
     def box_added?
       formats = @machine.provider_options[:box_format] || @machine.provider_name
       @machine.box || @machine.env.boxes.find(@box.name, formats, @box.version || ">= 0")

@@ -87,7 +87,7 @@ module TurtleLab
       !provider.nil?
     end
 
-    # Whether it had machines and has lost them all. labctl records a lab before it has any.
+    # Whether the lab had machines and has lost them all. labctl records a lab before it has any.
     def ended?
       !machines? && File.exist?(File.join(root, VARIABLES_FILE)) && !read(VARIABLES_FILE).key?("creating")
     end
@@ -157,7 +157,7 @@ module TurtleLab
       { id: kind, guest: port(kind), host_ip: "127.0.0.1", host: host }
     end
 
-    # Without `tls`: labctl adds the certificates when it starts the nodes.
+    # The machines' copy of lab.yaml omits `tls`, because labctl adds the certificates when it starts the nodes.
     def guest_yaml
       lab = @values.slice("token", "heap", "ports", "settings").merge("nodes" => nodes)
       JSON.parse(JSON.generate(lab)).to_yaml # a copy without shared objects, so without aliases
@@ -165,7 +165,7 @@ module TurtleLab
 
     private
 
-    # As editors save it: UTF-16 or another code page, with curly quotation marks or tabs.
+    # Editors may save lab.yaml in UTF-16 or another code page, and with curly quotation marks or tabs.
     def read(name)
       file = File.join(root, name)
       return {} unless File.exist?(file)
@@ -210,7 +210,7 @@ module TurtleLab
       end
     end
 
-    # What is left out counts on, as in labctl: after turtle3 on .4 comes turtle4 on .5.
+    # A missing name or address continues the sequence, as in labctl: after turtle3 on .4 comes turtle4 on .5.
     def successor(all)
       last = all.last || { "name" => "turtle0", "local" => "127.0.0.1", "vm" => "#{NETWORK}.1" }
       node = %w[name local vm].to_h { |key| [key, last[key].to_s.sub(/\d+\z/) { |n| n.to_i + 1 }] }

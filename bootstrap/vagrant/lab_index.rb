@@ -84,7 +84,7 @@ module TurtleLab
       File.file?(file) ? File.read(file, encoding: "utf-8").chomp : ""
     end
 
-    # Not Vagrant's MachineIndex: it takes a lock, and no environment exists while a Vagrantfile loads.
+    # Vagrant's MachineIndex cannot be used, since it takes a lock and needs an environment, which does not exist yet.
     def read_json(file)
       JSON.parse(read(file))
     rescue JSON::ParserError

@@ -8,7 +8,7 @@ module TurtleLab
     PROCESSES = "{warden.d,kube.d/*}/pid".freeze
     STATE = %w[warden.d kube.d kept certs ssh-config].freeze
     EXIT_TIMEOUT = 30
-    # libvirt destroys machines in parallel.
+    # The removal needs a lock, because libvirt destroys machines in parallel.
     LOCK = Mutex.new
 
     def initialize(root)

@@ -4,10 +4,10 @@ require "json"
 module TurtleLab
   # The files that we keep in Vagrant's folder of a machine. Vagrant removes them with the machine.
   class MachineRecord
-    # It marks a machine that the user has defined, and has the settings of the network that the machine is on.
+    # This file marks a machine that the user has defined, and has the settings of the network that the machine is on.
     NOT_A_NODE = "not-a-node".freeze
 
-    # Those of the nodes' machines.
+    # Returns the records of the machines that are nodes.
     def self.id_files(root)
       files = Dir.glob(".vagrant/machines/*/*/id", base: root).map { |name| File.join(root, name) }
       files.reject { |file| File.exist?(File.join(File.dirname(file), NOT_A_NODE)) }

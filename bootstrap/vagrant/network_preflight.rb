@@ -21,7 +21,7 @@ module TurtleLab
       end
     end
 
-    # From the bytes: macOS omits a mask's trailing zeros, so it is no valid address. Windows may
+    # The mask is read from its bytes: macOS omits a mask's trailing zeros, so it is no valid address. Windows may
     # report none.
     def self.prefix_length(netmask)
       mask = netmask&.to_sockaddr&.byteslice(4, 4) || ""
@@ -62,7 +62,7 @@ module TurtleLab
                       "#{@provider} cannot keep two labs apart on it. #{fix}"
     end
 
-    # Also the halted ones, whose networks the host does not show.
+    # Halted labs count too, although the host does not show their networks.
     def joined_labs
       @joined_labs ||= LabIndex.new(@lab.root).others.select do |lab|
         lab.provider != "virtualbox" || LabConfig.host_only?(lab.prefix)

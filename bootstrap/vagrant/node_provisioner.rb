@@ -32,7 +32,7 @@ module TurtleLab
       end
     end
 
-    # A lab without a network is still good for everything else.
+    # A failure only causes a warning, because a machine that cannot download these tools can still run its node.
     def install_fault_tools
       return if @guest.succeeds?("sh #{FOLDER}/dependencies.sh faults")
 
