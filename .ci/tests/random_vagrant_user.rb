@@ -5,7 +5,8 @@ require "open3"
 
 # A user who mixes Vagrant's commands with faults, puts, a new member and edits of lab.yaml, copies and moves the
 # folder, and defines a machine for a client. Afterwards `vagrant up`, `labctl start` and labctl's advice must give a
-# healthy lab. `.ci/virtualbox random` runs it in a clone.
+# healthy lab, with every key that a majority of the machines still had. If all machines were replaced, the lab must be
+# as lab.yaml says. No process of labctl may outlive the lab. `.ci/virtualbox random` runs this test in a clone.
 class RandomVagrantUserTest < Minitest::Test
   MOVES = %i[halt suspend resume reload up destroy destroy snapshot power_off delete
              fault heal put start add edit].freeze

@@ -1,5 +1,5 @@
 @echo off
-rem labctl for Windows, where it drives the Vagrant machines. See docs\guide\windows.md.
+rem labctl for Windows, where it drives the Vagrant machines. See docs\guide\vagrant.md.
 rem Paths may contain parentheses, so this file has no blocks.
 setlocal EnableExtensions DisableDelayedExpansion
 

@@ -5,20 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Tests that the list of mutations fits the sources and the documentation. */
+/** Tests that the list of mutations fits the sources. */
 class MutationsTest {
     static List<SourceMutation> bugs() {
         return Mutations.ALL;
-    }
-
-    @Test
-    void theDocumentationListsAllMutations() throws IOException {
-        var page = Files.readString(MutationCompiler.module().resolveSibling("docs/internals/mutation-testing.md"));
-        assertThat(bugs()).allSatisfy(bug -> assertThat(page).contains("| " + bug + " |"));
     }
 
     @ParameterizedTest

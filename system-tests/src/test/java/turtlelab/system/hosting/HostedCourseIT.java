@@ -33,7 +33,8 @@ import turtlelab.labctl.lab.ProgramLocator;
 
 /**
  * Solves every built-in lesson and incident through a hosted seat's command box, on etcd if the full day's agenda says
- * so. {@code -Dexercises=NAME,NAME} selects some.
+ * so. It fails at a line that the seat refuses, and at a value, such as a member's ID, that no command has shown to the
+ * participant. {@code -Dexercises=NAME,NAME} selects some.
  */
 @StartsCluster
 @NeedsEtcd

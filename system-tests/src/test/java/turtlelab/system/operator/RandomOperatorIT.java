@@ -22,9 +22,24 @@ import turtlelab.common.fixture.NeedsEtcd;
 import turtlelab.common.fixture.NeedsProgram;
 
 /**
- * Tests that no verdict of labctl is false after a short sequence of mishaps, and that typing its advice ends in a
- * healthy cluster with its keys. {@code -Doperator.first=N -Doperator.seeds=N} choose the seeds, and {@code
- * -Dlab.engine=etcd} the engine.
+ * Tests that no verdict of labctl is false after up to three mishaps, and that typing its advice ends in a healthy
+ * cluster with equal hashes within eight rounds. The real etcdctl and the process table give the truth. Even if the
+ * advice has warned of it, the test fails when:
+ *
+ * <ul>
+ *   <li>the repaired cluster lacks a key that a majority of the members still held;
+ *   <li>a key that was readable on any node is neither in the cluster nor in a kept copy;
+ *   <li>a command wipes a member whose data was usable, while such members were a majority;
+ *   <li>a repaired member has a changed value, although another member had the right one;
+ *   <li>{@code status} is wrong about writes, voting members, a full database or a WAL;
+ *   <li>a cause is ruled out that the node's files or the firewall show;
+ *   <li>the same advice comes twice in the same state;
+ *   <li>the diagnosis names none of the mishaps, or a cause that no mishap explains.
+ * </ul>
+ *
+ * <p>Edited settings name only the test's own network and folder. Closing a port needs root and {@code nft}. {@code
+ * -Doperator.first=N -Doperator.seeds=N} choose the seeds, and {@code -Dlab.engine=etcd} the engine. Seeds from 1000 on
+ * also draw mishaps that affect all nodes alike. A seed repeats the mishaps, but not their timing.
  */
 @NeedsProgram("etcdctl")
 @EnabledOnOs(value = OS.LINUX, disabledReason = "it reads the process table from /proc")

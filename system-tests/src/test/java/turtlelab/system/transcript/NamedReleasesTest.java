@@ -11,7 +11,7 @@ import turtlelab.labctl.tools.ToolVersion;
 
 class NamedReleasesTest {
     @ParameterizedTest
-    @ValueSource(strings = {"README.md", "docs/guide/etcd-bugs.md"})
+    @ValueSource(strings = {"README.md", "docs/guide/check.md"})
     void aPageAboutBugsInstallsTheReleaseThatHasThem(String page) throws IOException {
         var text = Files.readString(Path.of("..", page));
 

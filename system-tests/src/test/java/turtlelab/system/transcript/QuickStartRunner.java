@@ -8,12 +8,13 @@ import java.util.regex.Pattern;
 import turtlelab.common.base.TestTimeouts;
 
 /**
- * A program that runs the README's quick start on a host without namespaces, such as a Mac. {@code .ci/local-lab}
- * starts it from source with only labctl's jar, so neither it nor the classes that it uses may need a test library.
+ * A program that runs the README's quick start, which is its section of experiments, on a host without namespaces,
+ * such as a Mac. {@code .ci/local-lab} starts it from source with only labctl's jar, so neither it nor the classes
+ * that it uses may need a test library.
  */
 final class QuickStartRunner {
     private static final Duration TIMEOUT = TestTimeouts.ofSeconds(300);
-    private static final Pattern SECTION = Pattern.compile("(?ms)^## Quick start$.*?(?=^## |\\z)");
+    private static final Pattern SECTION = Pattern.compile("(?ms)^## Experiment with etcdctl$.*?(?=^## |\\z)");
 
     private QuickStartRunner() {}
 

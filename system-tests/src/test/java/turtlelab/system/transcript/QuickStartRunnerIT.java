@@ -9,26 +9,27 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class QuickStartRunnerIT {
+    private static final String HEADING = "Experiment with etcdctl";
 
     @TempDir
     Path folder;
 
     @Test
     void onlyTheQuickStartRuns() throws IOException {
-        run(section("Before", "$ false") + section("Quick start", "$ touch ran") + section("After", "$ false"));
+        run(section("Before", "$ false") + section(HEADING, "$ touch ran") + section("After", "$ false"));
 
         assertThat(folder.resolve("ran")).exists();
     }
 
     @Test
     void otherOutputThanTheReadmeShowsFails() {
-        assertThatThrownBy(() -> run(section("Quick start", "$ echo red\ngreen")))
+        assertThatThrownBy(() -> run(section(HEADING, "$ echo red\ngreen")))
                 .hasMessageContaining("-- expected\ngreen\n-- said\nred");
     }
 
     @Test
     void aCommandWithoutShownOutputMustSucceed() {
-        assertThatThrownBy(() -> run(section("Quick start", "$ false"))).hasMessageContaining("[exit code 0]");
+        assertThatThrownBy(() -> run(section(HEADING, "$ false"))).hasMessageContaining("[exit code 0]");
     }
 
     @Test

@@ -15,7 +15,7 @@ final class ReportTexts {
     static Optional<String> knownBugs(CheckVerdict verdict) {
         return verdict.timeline().title().contains("turtled") || verdict.wasOperated()
                 ? Optional.empty()
-                : Optional.of("The manual's page docs/guide/etcd-bugs.md lists known bugs of etcd by these kinds.");
+                : Optional.of("The manual's page docs/guide/check.md lists known bugs of etcd by these kinds.");
     }
 
     static List<Counterexample> consequences(CheckVerdict verdict) {

@@ -110,7 +110,7 @@ class ReportsTest {
                 .containsSubsequence(
                         "First violation",
                         "[diverging-members]",
-                        "etcd-bugs.md",
+                        "docs/guide/check.md",
                         "may follow from that",
                         "[stale-revision]")
                 .doesNotContain("Violated: Linearizability");

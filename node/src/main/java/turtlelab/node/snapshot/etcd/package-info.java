@@ -1,6 +1,6 @@
 /**
  * Conversion between the state and the buckets of etcd's database; see {@code
- * docs/internals/snapshot-file.md}.
+ * docs/internals/file-formats.md}.
  */
 @NullMarked
 package turtlelab.node.snapshot.etcd;

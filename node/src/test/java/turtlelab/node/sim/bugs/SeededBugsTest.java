@@ -13,7 +13,11 @@ import turtlelab.common.fixture.LongTags;
 import turtlelab.node.base.TimeSource;
 import turtlelab.node.sim.check.InvariantViolation.Invariant;
 
-/** The simulator must detect every seeded bug, through an invariant that the bug violates. */
+/**
+ * The simulator must detect every seeded bug, through an invariant that the bug violates. Some bugs need specific
+ * faults: leader stickiness needs a bridge partition, and CheckQuorum a leader that receives nothing. Commits of an old
+ * term and concurrent membership changes rarely lose data, so the simulator checks the leader's actions directly.
+ */
 @Tag(LongTags.MUTATION)
 class SeededBugsTest {
     private static final int MAX_SEEDS = 1000;

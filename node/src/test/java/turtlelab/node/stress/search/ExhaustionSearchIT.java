@@ -24,10 +24,21 @@ import turtlelab.common.fixture.TestNetwork;
 import turtlelab.node.app.TestNode;
 
 /**
- * A search for legal requests that end a node or keep it from serving others. Each seed stores data, starts bursts of
- * generated calls that all stay connected, and overwrites, deletes and compacts the data under them. The process must
- * live, answer or refuse every call, serve a {@link Bystander} and {@link PatientClients}, release its memory, and
- * start again after a kill. docs/internals/testing.md describes the options.
+ * A search for legal requests that end a node with a heap of 96 MB, or keep it from serving others. Each seed stores
+ * data, starts bursts of generated calls that all stay connected, and overwrites, deletes and compacts the data under
+ * them. The v3 requests are generated from the schema, so a new call or option needs no change here. Half of the bursts
+ * use a Unix socket, whose buffers are as small as those of a real network. A seed passes if:
+ *
+ * <ul>
+ *   <li>the node stays alive, releases its memory, and starts again after a kill;
+ *   <li>it answers each request, or refuses it with a documented error;
+ *   <li>it serves a {@link Bystander} and {@link PatientClients}, unless one of its documented limits is reached;
+ *   <li>no refusal follows an applied write, and no watcher misses an event without being canceled.
+ * </ul>
+ *
+ * <p>{@code -Dsearch.seed=N -Dsearch.seeds=N} choose the seeds, which repeat the requests but not their timing. {@code
+ * -Dsearch.heap=256m} sets another heap, and {@code -Dsearch.program=PATH} tests the launcher of another release. All
+ * clients use the leader, and v2 requests have no authentication.
  */
 @Tag(LongTags.SEARCH)
 @StartsCluster

@@ -56,8 +56,8 @@ class LabDiagnosisTest {
     }
 
     @Test
-    void everyCauseHasARowHereAndOnTheTroubleshootingPage() throws IOException {
-        var page = Files.readString(Path.of("../../docs/guide/troubleshooting.md"));
+    void everyCauseHasARowHereAndOnThePageOfRepairs() throws IOException {
+        var page = Files.readString(Path.of("../../docs/guide/repairs.md"));
 
         assertThat(rows().flatMap(it -> it.diagnose().findings().stream()).map(Finding::cause))
                 .contains(Cause.values());
