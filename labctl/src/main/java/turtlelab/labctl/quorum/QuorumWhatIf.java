@@ -14,8 +14,7 @@ public record QuorumWhatIf(LabStatus cluster) {
     /** The effect of stopping these members' daemons now. */
     public QuorumVerdict stopping(List<String> names) {
         var stopping = names.stream().map(this::find).distinct().toList();
-        var voting = stopping.stream().filter(cluster::isVoting).count();
-        return QuorumGuard.lose(cluster.voters(), (int) voting);
+        return QuorumGuard.lose(cluster.voters(), cluster.countVotesAtRisk(stopping));
     }
 
     /** The effect of removing this member. */
@@ -23,7 +22,7 @@ public record QuorumWhatIf(LabStatus cluster) {
         var status = find(name);
         return status.member().learner()
                 ? new QuorumVerdict.Allowed(name + " is a learner: it has no vote.", Optional.empty())
-                : QuorumGuard.remove(cluster.voters(), cluster.isVoting(status));
+                : QuorumGuard.remove(cluster.voters(), cluster.countVotesAtRisk(List.of(status)) > 0);
     }
 
     /** The effect of adding a member that may never start. */

@@ -94,7 +94,7 @@ public record RemoveAction(
         }
         var member = own.get();
         if (member.isVoter()
-                && QuorumGuard.remove(status.voters(), status.isVoting(member))
+                && QuorumGuard.remove(status.voters(), status.countVotesAtRisk(List.of(member)) > 0)
                         instanceof QuorumVerdict.Refused(var reason, var fix)) {
             throw LabException.refused(
                     "removing %s now could cost the quorum. %s Instead: %s.".formatted(node.name(), reason, fix));

@@ -174,6 +174,24 @@ public record LabStatus(List<NodeReport> reports, Optional<ClusterSplit> split, 
         return new Voters(started, voters.size() - started, Math.max(named, proven));
     }
 
+    /**
+     * How many of the {@link #voters} may stop voting when the nodes of these members stop. A vote that only a served
+     * read proves may be that of any node that runs, such as one on a copy of another member's data.
+     */
+    public int countVotesAtRisk(List<MemberReport> stopping) {
+        long unnamed =
+                voters().voting() - members.stream().filter(this::isVoting).count();
+        long named = stopping.stream().filter(this::isVoting).count();
+        long candidates =
+                stopping.stream().filter(it -> !isVoting(it) && mayRun(it)).count();
+        return (int) (named + Math.min(unnamed, candidates));
+    }
+
+    /** labctl cannot see the process of a member that is no node of the lab. */
+    private boolean mayRun(MemberReport member) {
+        return member.node().map(it -> report(it).process().isPresent()).orElse(true);
+    }
+
     /** Whether too few voters are left for a quorum, even if all vote that labctl has no timely answer from. */
     public boolean lacksQuorum() {
         return !members.isEmpty() && voters().voting() + countUndecided() < voters().quorum();

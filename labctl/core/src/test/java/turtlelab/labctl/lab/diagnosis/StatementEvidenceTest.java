@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -36,16 +37,41 @@ class StatementEvidenceTest {
             READ_FAILED STOPPED PAUSED                   | since only 1 runs: writes fail.
             """)
     void theQuorumIsWhatTheReadsShow(String states, String sentence) {
+        var evidence = evidenceOf(states);
+        assertThat(evidence.status().describeQuorum().orElseThrow()).endsWith(sentence);
+        assertThat(LabDiagnosis.of(evidence).findings().stream().anyMatch(it -> it.cause() == Cause.NO_QUORUM))
+                .isEqualTo(sentence.endsWith("writes fail."));
+    }
+
+    /** A COPY runs as the member before it. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            READ READ READ               | 3   | 1
+            READ READ STOPPED            | 3   | 0
+            READ READ NO_LEADER          | 3   | 0
+            READ STOPPED COPY            | 3   | 1
+            READ STOPPED COPY            | 2   | 0
+            READ STOPPED COPY            | 1 3 | 2
+            READ NO_RESPONSE NO_RESPONSE | 2   | 1
+            READ NO_RESPONSE NO_RESPONSE | 2 3 | 1
+            """)
+    void aVoteThatOnlyAReadProvesMayBeThatOfAnyRunningNode(String states, String stopping, int atRisk) {
+        var status = evidenceOf(states).status();
+        var members = Stream.of(stopping.split(" ", -1))
+                .map(it -> status.members().get(Integer.parseInt(it) - 1))
+                .toList();
+
+        assertThat(status.countVotesAtRisk(members)).isEqualTo(atRisk);
+    }
+
+    private static Evidence evidenceOf(String states) {
         var names = states.split(" ", -1);
         var cluster = new EvidenceBuilder(names.length);
         for (int i = 0; i < names.length; i++) {
             boolean hasRead = names[i].equals("READ");
             cluster.node(i + 1).show(hasRead ? Symptom.NONE : Symptom.valueOf(names[i])).hasServedRead = hasRead;
         }
-        var evidence = cluster.build();
-        assertThat(evidence.status().describeQuorum().orElseThrow()).endsWith(sentence);
-        assertThat(LabDiagnosis.of(evidence).findings().stream().anyMatch(it -> it.cause() == Cause.NO_QUORUM))
-                .isEqualTo(sentence.endsWith("writes fail."));
+        return cluster.build();
     }
 
     @Test
