@@ -281,3 +281,10 @@ test("each call has one request and one response, also if its node is killed", (
   assert.deepEqual(sent.map((it) => [it.number, it.response]),
     [[1, undefined], [2, undefined], [2, "v"], [1, "connection lost"]]);
 });
+
+test("the keys from before a restore are not shown after it", () => {
+  const key = (at, name) => ({ type: "key", at, revision: at, key: name, value: "v", leased: false });
+  const journal = lab(key(1, "before"), { type: "keys-reset", at: 2 }, key(3, "after"));
+
+  assert.deepEqual(journal.stateAt(3).changes.map((it) => it.key), ["after"]);
+});

@@ -160,6 +160,10 @@ public sealed interface LabEvent {
     @JsonTypeName("unlisted")
     record Unlisted(long keys) implements LabEvent {}
 
+    /** The keys that were reported so far may no longer hold, for example after a restore. */
+    @JsonTypeName("keys-reset")
+    record KeysReset() implements LabEvent {}
+
     /**
      * The speed of the lab clock.
      *

@@ -83,7 +83,7 @@ final class EventWindow {
             case LabEvent.Log _, LabEvent.Patience _, LabEvent.Message _, LabEvent.Flow _ -> false;
             case LabEvent.Key _, LabEvent.Unlisted _, LabEvent.Progress _, LabEvent.Leases _ -> false;
             case LabEvent.Metrics _, LabEvent.Rejection _, LabEvent.Call _, LabEvent.Order _ -> false;
-            case LabEvent.Figures _ -> false;
+            case LabEvent.Figures _, LabEvent.KeysReset _ -> false;
             default -> true;
         };
     }

@@ -257,6 +257,7 @@ public final class LabViewState {
                 Optional.empty();
             case LabEvent.Key _,
                     LabEvent.Unlisted _,
+                    LabEvent.KeysReset _,
                     LabEvent.Rejection _,
                     LabEvent.Call _,
                     LabEvent.Order _,

@@ -49,8 +49,10 @@ final class KeyWatcher implements AutoCloseable {
     void watch(String name, NodeClient node, Supplier<Optional<Long>> revision) {
         boolean afterAGap = watched.isEmpty();
         close();
-        if (afterAGap) { // the cluster may have been restored to a lower revision
-            lastRevision = Math.min(lastRevision, revision.get().orElse(lastRevision));
+        long now = revision.get().orElse(lastRevision);
+        if (afterAGap && now < lastRevision) { // the cluster may have been restored
+            lastRevision = now;
+            listener.accept(new LabEvent.KeysReset());
         }
         watched = Optional.of(name);
         pollers.add("keys", () -> revision.get().isEmpty() ? SECOND : follow(node, revision));
@@ -92,6 +94,7 @@ final class KeyWatcher implements AutoCloseable {
     private Duration onCompacted(long compacted) {
         var text = "history before revision %d is compacted".formatted(compacted);
         listener.accept(new LabEvent.Moment(LabEvent.Topic.NOTE, Optional.empty(), text));
+        listener.accept(new LabEvent.KeysReset()); // a restore with a higher revision looks like this
         lastRevision = compacted - 1;
         return Duration.ZERO;
     }

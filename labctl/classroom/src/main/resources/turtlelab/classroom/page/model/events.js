@@ -37,6 +37,7 @@
  * @typedef {{type: "faults", faults?: Fault[]}} Faults
  * @typedef {{type: "key", revision: number, key: string, value?: string, leased: boolean}} Key
  * @typedef {{type: "unlisted", keys: number}} Unlisted
+ * @typedef {{type: "keys-reset"}} KeysReset
  * @typedef {{type: "clock", rate: number, changeable: boolean, remark?: string}} Clock
  * @typedef {{type: "caption", text: string}} Caption
  * @typedef {{type: "moment", topic: string, node?: string, text: string}} Moment
@@ -66,7 +67,7 @@
  *
  * @typedef {(Lab | Health | Role | Patience | Log | Message | Flow | Members | Faults | Key
  *   | Unlisted | Clock | Caption | Moment | Lesson | Progress | Metrics | Cluster | Course
- *   | Pager | Rejection | Call | Leases | Order | Figures) & {at: number}} Seen
+ *   | Pager | Rejection | Call | Leases | Order | Figures | KeysReset) & {at: number}} Seen
  */
 
 export {};

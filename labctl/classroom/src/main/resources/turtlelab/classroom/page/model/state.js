@@ -104,6 +104,7 @@ export function fold(state, event) {
     case "message": return withMessage(state, event);
     case "key":
     case "unlisted": return { ...state, changes: [event, ...state.changes].slice(0, KEYS_KEPT) };
+    case "keys-reset": return { ...state, changes: [] };
     case "leases": return { ...state, leases: event };
     case "order": return { ...state, orders: [...state.orders, event].slice(-ORDERS_KEPT) };
     case "clock": return withClock(state, event, event.at);

@@ -26,6 +26,7 @@ import turtlelab.common.fixture.NeedsEtcd;
 import turtlelab.common.fixture.TestNetwork;
 import turtlelab.common.fixture.ThoroughMode;
 import turtlelab.common.labcontrol.SafetyRule;
+import turtlelab.drivers.exec.FileTree;
 import turtlelab.labctl.client.NodeClient;
 import turtlelab.labctl.fault.action.KillFault;
 import turtlelab.labctl.fixture.TestLabs;
@@ -67,6 +68,7 @@ class LabMonitorIT {
                         it -> it.member("turtle1").isPresent());
                 keysArePublishedAndABurstIsCounted(lab);
                 aNodeThatWasKilledIsFoundAgain(lab);
+                theKeysAreResetWhenTheRevisionGoesBack(lab);
             } finally {
                 new DownAction(lab, ProgressReporter.silent(), TestTimeouts.ofSeconds(10)).run();
             }
@@ -147,6 +149,19 @@ class LabMonitorIT {
         put(lab, "again", "v");
         eventually("the new key is published", this::events, it -> has(it, "again"));
         eventually("the view has a leader", this::view, it -> it.leader().isPresent());
+    }
+
+    private void theKeysAreResetWhenTheRevisionGoesBack(LiveLab lab) throws InterruptedException {
+        var node = lab.spec().nodes().getFirst();
+        assertThat(events()).doesNotContain(new LabEvent.KeysReset());
+        new KillFault(lab, node).inject();
+        eventually("turtle1 is shown as stopped", this::view, it -> it.condition("turtle1") == LabEvent.Health.STOPPED);
+
+        FileTree.remove(folder.resolve(".lab/turtle1/data"));
+        new StartAction(lab, ProgressReporter.silent(), LIMIT).run(List.of(node));
+        eventually("the keys are reset", this::events, it -> it.contains(new LabEvent.KeysReset()));
+        put(lab, "afterwards", "v");
+        eventually("the new key is published", this::events, it -> has(it, "afterwards"));
     }
 
     private static boolean has(List<LabEvent> events, String key) {
