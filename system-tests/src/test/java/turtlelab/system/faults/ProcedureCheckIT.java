@@ -69,8 +69,10 @@ class ProcedureCheckIT {
 
     @Test
     void theStepsOfOtherToolsAreObservedAndAFailedCommandIsNotKept() throws Exception {
-        var remove = "etcdctl member list | grep turtle3 | cut -d, -f1";
-        var report = check("", "id=$(%s); until etcdctl member remove $id; do :; done; exit 3".formatted(remove), 8);
+        // An error does not say whether the member was removed, so the member list of another node decides.
+        var remove = "export ETCDCTL_ENDPOINTS=${ETCDCTL_ENDPOINTS%%,*};"
+                + " while member=$(etcdctl member list | grep turtle3); do etcdctl member remove ${member%%,*}; done";
+        var report = check("", remove + "; exit 3", 8);
         assertThat(report.findValuesAsText("step")).contains("member turtle3 was removed");
         assertThat(report.path("reason").asText()).endsWith("the command exited with 3.");
         assertThat(report.at("/promises/hashes/standing").asText()).isEqualTo("kept");
