@@ -3,6 +3,7 @@ package turtlelab.features.browser;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -18,6 +19,9 @@ import turtlelab.labctl.lab.ProgramLocator;
 /** The host's Chromium. Browser and driver are given by path, so Selenium downloads neither. */
 record Chromium(ChromeDriverService service, RemoteWebDriver driver) implements AutoCloseable {
     private static final JsonMapper JSON = new JsonMapper();
+
+    /** The accessibility check can exceed WebDriver's 30 seconds. Selenium itself gives up after 180. */
+    private static final Duration SCRIPT_TIMEOUT = Duration.ofSeconds(150);
 
     static boolean isInstalled() {
         return program("chromium").isPresent() && program("chromedriver").isPresent();
@@ -76,6 +80,7 @@ record Chromium(ChromeDriverService service, RemoteWebDriver driver) implements 
         var options =
                 new ChromeOptions().setBinary(program("chromium").orElseThrow().toFile());
         options.setCapability(ChromeOptions.LOGGING_PREFS, logs);
+        options.setScriptTimeout(SCRIPT_TIMEOUT);
         return options.addArguments(
                 "--headless",
                 "--no-sandbox", // CI is root; only our own page is opened

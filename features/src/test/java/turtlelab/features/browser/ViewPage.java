@@ -20,7 +20,9 @@ import turtlelab.common.base.TestTimeouts;
 
 /** The page object of the view. Nodes are read by their accessibility labels. */
 record ViewPage(RemoteWebDriver driver) {
-    private static final Duration TIMEOUT = TestTimeouts.ofSeconds(90);
+    /** The longest wait is for a lesson, whose set-up restarts the lab and runs many commands. */
+    private static final Duration TIMEOUT = TestTimeouts.ofSeconds(240);
+
     private static final int WIDTH = 1360;
     private static final int HEIGHT = 800;
 
