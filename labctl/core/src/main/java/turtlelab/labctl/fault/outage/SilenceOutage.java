@@ -26,14 +26,20 @@ final class SilenceOutage implements ClientOutage {
     @Override
     public Fault inject(OutageContext context) throws InterruptedException {
         context.awaitUseOfChangingKeys();
-        return KeyChanger.runWithDeletion(
-                context,
-                keys -> context.runUnderFault(() -> {
-                    if (context.target().readClient().silentConnections() == 0) {
-                        throw context.notMet(
-                                "it closed its connections before they went silent", "leave this outage out");
-                    }
-                    keys.change();
-                }));
+        return KeyChanger.runWithDeletion(context, keys -> {
+            var before = context.target().readClient();
+            return context.runUnderFault(() -> {
+                if (!hasMetSilence(before, context.target().readClient())) {
+                    throw context.notMet("it closed its connections before they went silent", "leave this outage out");
+                }
+                keys.change();
+            });
+        });
+    }
+
+    /** A client whose own timeout is about to expire closes a silent connection before labctl can see it open. */
+    private static boolean hasMetSilence(ClientState before, ClientState now) {
+        return now.silentConnections() > 0
+                || now.count(Kind.CONNECTION_SILENCED) > before.count(Kind.CONNECTION_SILENCED);
     }
 }

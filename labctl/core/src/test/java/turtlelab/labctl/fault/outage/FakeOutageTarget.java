@@ -46,6 +46,7 @@ final class FakeOutageTarget implements OutageTarget, OutageFaults {
     int size = 3;
     int connections = 1;
     int silentConnections = 1;
+    Runnable afterFault = () -> {};
     boolean isTls;
     boolean keepsLeader;
     String user = "";
@@ -221,6 +222,7 @@ final class FakeOutageTarget implements OutageTarget, OutageFaults {
         var fault = label.apply(new TargetResolver(nodes, List.of("app")).fault(spec, 1, 0));
         acts.add("add " + fault.words());
         isFaulty = true;
+        afterFault.run();
         return fault;
     }
 

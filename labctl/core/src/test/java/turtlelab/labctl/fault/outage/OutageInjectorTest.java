@@ -97,6 +97,17 @@ class OutageInjectorTest {
     }
 
     @Test
+    void aSilenceCountsAlthoughTheClientClosesTheConnectionAtOnce() throws Exception {
+        lab.silentConnections = 0;
+        lab.count(Kind.CONNECTION_SILENCED); // by an earlier outage
+        assertNotMet("silence app", "closed its connections");
+
+        lab.afterFault = () -> lab.count(Kind.CONNECTION_SILENCED);
+        inject("silence app --change-keys c/");
+        assertThat(acts()).endsWith("add silence app, CHANGES");
+    }
+
+    @Test
     void underTlsAChangeOfAnyKeyCounts() throws Exception {
         lab.isTls = true;
         inject("break-watches app --change-keys c/");
