@@ -96,7 +96,7 @@ class EtcdDiskFaultsIT {
     @Test
     void aNodeWithAStalledDiskCanBePausedKilledAndRemoved() throws Exception {
         lab.succeed("up 1 --engine etcd");
-        lab.succeed("fault add disk-slow turtle1 1m");
+        lab.succeed("fault add disk-slow turtle1 1m --force");
         assertThat(lab.run("ctl --command-timeout 1s put never synced").exitCode())
                 .isNotZero();
         assertThat(process("turtle1").orElseThrow().paused()).isFalse();
