@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
@@ -21,6 +22,7 @@ import turtlelab.common.base.Deadline;
 import turtlelab.common.base.TestTimeouts;
 import turtlelab.common.host.HostSystem;
 import turtlelab.drivers.exec.FileTree;
+import turtlelab.labctl.install.InstallPaths;
 
 /**
  * A program that runs every command of labctl in one bad situation, and prints what a user would hold against it: a
@@ -84,9 +86,29 @@ final class CommandTreeWalk {
             throw new IllegalStateException("run this under .ci/lib/isolate");
         }
         var walk = new CommandTreeWalk(Situation.valueOf(args[0]), Path.of(args[1]), Path.of(args[2]));
+        walk.protectSystemFolders();
         try (var decoy = new ServerSocket(2379, 50, InetAddress.getLoopbackAddress())) {
             Thread.ofPlatform().daemon().name("decoy").start(() -> walk.serve(decoy));
             System.exit(walk.runAll() ? 0 : 1);
+        }
+    }
+
+    /**
+     * As root, {@code labctl install} and {@code labctl uninstall} would change the machine's own installation. The
+     * mounts exist only in the namespace of this walk.
+     */
+    private void protectSystemFolders() throws IOException, InterruptedException {
+        for (var system : List.of("/usr/local", "/etc")) {
+            require(new ProcessBuilder("sh", "-c", "mount --rbind $0 $0 && mount -o remount,bind,ro $0", system)
+                    .redirectErrorStream(true)
+                    .redirectOutput(output.toFile())
+                    .start());
+        }
+        var paths = InstallPaths.of("root", Map.of());
+        for (var path : List.of(paths.programs(), paths.bash(), paths.zsh(), paths.fish())) {
+            if (Files.isWritable(path)) {
+                throw new IllegalStateException("the walk could change " + path + ", so it does not run");
+            }
         }
     }
 
