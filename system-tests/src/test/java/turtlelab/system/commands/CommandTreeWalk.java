@@ -173,13 +173,21 @@ final class CommandTreeWalk {
     private Optional<String> watch(Process process, boolean isEndless) throws IOException, InterruptedException {
         var end = Deadline.in(TIMEOUT, Clock.SYSTEM);
         var silence = Deadline.in(MAX_SILENCE, Clock.SYSTEM);
+        var excused = Duration.ZERO;
         long size = 0;
         while (!process.waitFor(POLL_INTERVAL) && !(isEndless && size > 0)) {
             if (Files.size(output) > size) {
                 size = Files.size(output);
                 silence = Deadline.in(MAX_PAUSE, Clock.SYSTEM);
             } else if (silence.isOver()) {
-                return Optional.of("is silent for %d s".formatted((size == 0 ? MAX_SILENCE : MAX_PAUSE).toSeconds()));
+                // On a busy machine, the time in which a command gets no CPU is not its own silence.
+                var starved = RunQueueTime.of(process.toHandle()).minus(excused);
+                if (starved.compareTo(POLL_INTERVAL) < 0) {
+                    var limit = size == 0 ? MAX_SILENCE : MAX_PAUSE;
+                    return Optional.of("is silent for %d s".formatted(limit.toSeconds()));
+                }
+                excused = excused.plus(starved);
+                silence = Deadline.in(starved, Clock.SYSTEM);
             }
             if (end.isOver()) {
                 return Optional.of("does not end");
