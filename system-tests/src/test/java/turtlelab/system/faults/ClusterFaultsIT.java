@@ -71,7 +71,9 @@ class ClusterFaultsIT {
         assertThat(lab.run("check h.jsonl").exitCode()).isEqualTo(8);
     }
 
+    /** The new member must catch up within 10 s under the full workload, which needs the machine's CPUs. */
     @Test
+    @Tag(LongTags.LOAD)
     void leadershipMovesAndARemovedLeaderRejoinsWithoutAViolation(@TempDir Path folder) throws Exception {
         var script = Files.writeString(
                 folder.resolve("roles.yaml"), "at 2s: move-leader\nat 4s: remove-member leader, for 2s\n");
