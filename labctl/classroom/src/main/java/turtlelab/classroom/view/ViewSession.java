@@ -88,9 +88,10 @@ public final class ViewSession implements AutoCloseable {
     /** Starts observing, which keeps a small machine busy for a moment. */
     public void begin() {
         var folder = workspace.folder();
+        var programs = workspace.session().context().programLocator();
         var sources = List.of(
-                new LessonEventSource(folder, this::currentLab, confined.isPresent(), changes.any()),
-                new CourseEventSource(folder, workspace.session().context().programLocator(), changes.setup()),
+                new LessonEventSource(folder, this::currentLab, programs, confined.isPresent(), changes.any()),
+                new CourseEventSource(folder, programs, changes.setup()),
                 new IncidentEventSource(folder, changes.setup()));
         var files = new ArrayList<>(new ProgressStore(folder).listChangingFiles());
         files.add(folder.path());

@@ -44,13 +44,17 @@ public final class LessonEventSource implements LabEventSource {
     private final CheckTrigger trigger;
     private Optional<CheckedStep> unmetStep = Optional.empty();
 
-    public LessonEventSource(LabFolder folder, Supplier<Optional<LiveLab>> lab) {
-        this(folder, lab, false, new ChangeSignal());
+    LessonEventSource(LabFolder folder, Supplier<Optional<LiveLab>> lab, ProgramLocator programs) {
+        this(folder, lab, programs, false, new ChangeSignal());
     }
 
     /** A source whose texts name files as the command box does, if the participant has no terminal. */
     public LessonEventSource(
-            LabFolder folder, Supplier<Optional<LiveLab>> lab, boolean isHosted, ChangeSignal changes) {
+            LabFolder folder,
+            Supplier<Optional<LiveLab>> lab,
+            ProgramLocator programs,
+            boolean isHosted,
+            ChangeSignal changes) {
         this.lab = lab;
 
         trigger = new CheckTrigger(changes, Clock.SYSTEM);
@@ -58,7 +62,7 @@ public final class LessonEventSource implements LabEventSource {
         paths = it ->
                 isHosted ? ShortPaths.apply(it, scratch, folder.certificates().toString()) : it;
         store = new ProgressStore(folder);
-        checker = new StepChecker(folder, lab, ProgramLocator.ofThisMachine(System.getenv()));
+        checker = new StepChecker(folder, lab, programs);
     }
 
     @Override

@@ -153,10 +153,11 @@ class LessonControllerTest {
     void theViewGetsTheStepWithItsCommands() throws Exception {
         start(1);
 
-        var event =
-                (LabEvent.Lesson) new LessonEventSource(participant.workspace().folder(), participant.workspace()::find)
-                        .poll()
-                        .orElseThrow();
+        var workspace = participant.workspace();
+        var programs = workspace.session().context().programLocator();
+        var event = (LabEvent.Lesson) new LessonEventSource(workspace.folder(), workspace::find, programs)
+                .poll()
+                .orElseThrow();
 
         assertThat(event.step()).isOne();
         assertThat(event.controls().orElseThrow().commands()).containsExactly("labctl kill turtle3");

@@ -11,6 +11,7 @@ import turtlelab.classroom.lesson.LessonProgress;
 import turtlelab.classroom.lesson.format.LessonCatalog;
 import turtlelab.classroom.store.LessonTarget;
 import turtlelab.classroom.store.ProgressStore;
+import turtlelab.labctl.fixture.TestLabs;
 import turtlelab.labctl.lab.EngineChoice;
 import turtlelab.labctl.lab.LabFolder;
 
@@ -25,8 +26,12 @@ class LessonEventSourceTest {
                         new LessonTarget(EngineChoice.TURTLED, false),
                         LessonProgress.begin("backup", 15, 3, 0));
 
-        var event = (LabEvent.Lesson)
-                new LessonEventSource(folder, Optional::empty).poll().orElseThrow();
+        var event = (LabEvent.Lesson) new LessonEventSource(
+                        folder,
+                        Optional::empty,
+                        TestLabs.surroundings(directory).programLocator())
+                .poll()
+                .orElseThrow();
 
         assertThat(event.text()).contains("snapshot");
         assertThat(event.controls().orElseThrow().commands()).isEmpty();
@@ -46,8 +51,12 @@ class LessonEventSourceTest {
         try (var _ = store.setup().begin(first.before(2).begunAt(1))) {
             store.setup().begin(first).close();
             store.setup().showProgress("Repeating");
-            var event = (LabEvent.Lesson)
-                    new LessonEventSource(folder, Optional::empty).poll().orElseThrow();
+            var event = (LabEvent.Lesson) new LessonEventSource(
+                            folder,
+                            Optional::empty,
+                            TestLabs.surroundings(directory).programLocator())
+                    .poll()
+                    .orElseThrow();
 
             assertThat(event.step()).isEqualTo(2);
             assertThat(event.controls().orElseThrow().guide().orElseThrow().setup())
