@@ -16,6 +16,7 @@ import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -36,6 +37,7 @@ public final class GrpcCluster implements AutoCloseable {
     private EndpointResolver resolver;
     private final GrpcTimeouts timeouts;
     private final ClientCredentials credentials;
+    private final Function<String, ManagedChannel> opener;
     private final Map<String, ManagedChannel> channels = new HashMap<>();
 
     /**
@@ -49,6 +51,15 @@ public final class GrpcCluster implements AutoCloseable {
 
     /** A cluster whose endpoints may change. */
     public GrpcCluster(EndpointResolver resolver, GrpcTimeouts timeouts, ClientCredentials credentials) {
+        this(resolver, timeouts, credentials, endpoint -> open(endpoint, timeouts, credentials));
+    }
+
+    GrpcCluster(
+            EndpointResolver resolver,
+            GrpcTimeouts timeouts,
+            ClientCredentials credentials,
+            Function<String, ManagedChannel> opener) {
+        this.opener = opener;
         this.credentials = credentials;
         this.resolver = resolver;
         this.timeouts = timeouts;
@@ -74,11 +85,11 @@ public final class GrpcCluster implements AutoCloseable {
 
     /** Calls this endpoint only. */
     public <T> T callEndpoint(String endpoint, Function<Channel, T> call) throws GrpcCallException {
-        return invoke(endpoint, call, deadline(timeouts.call()));
+        return invoke(endpoint, call, startTimeout(List.of(endpoint)));
     }
 
     private <T> T invoke(Function<Channel, T> call, boolean idempotent) throws GrpcCallException {
-        var deadline = deadline(timeouts.call());
+        var deadline = startTimeout(endpoints());
         var failure = new GrpcCallException("", Status.UNAVAILABLE, false);
         var rounds = List.<Supplier<List<String>>>of(this::endpoints, this::newEndpoints);
         for (var round : rounds) {
@@ -102,15 +113,31 @@ public final class GrpcCluster implements AutoCloseable {
         throw failure;
     }
 
+    /**
+     * Starts the timeout of a call after building its first channel. That channel initializes gRPC and TLS in a new
+     * JVM, which takes seconds on a busy host and is no wait for a member. Connecting counts, as it does in etcdctl.
+     */
+    private Deadline startTimeout(List<String> endpoints) {
+        if (!endpoints.isEmpty()) {
+            var _ = findChannel(endpoints.getFirst());
+        }
+        return deadline(timeouts.call());
+    }
+
+    /** Empty for an unknown host, which the call reports. */
+    private Optional<ManagedChannel> findChannel(String endpoint) {
+        try {
+            return Optional.of(channels.computeIfAbsent(endpoint, opener));
+        } catch (StatusRuntimeException _) {
+            return Optional.empty();
+        }
+    }
+
     /** False once the deadline has expired, so that the call itself reports the timeout. */
     private boolean isStalled(String endpoint, Deadline deadline) {
-        try {
-            var channel = channels.computeIfAbsent(endpoint, this::open);
-            var limit = deadline(HANDSHAKE_TIMEOUT).minimum(deadline);
-            return StalledEndpointDetector.isStalled(limit, channel) && !deadline.isExpired();
-        } catch (StatusRuntimeException _) { // an unknown host, which the call reports
-            return false;
-        }
+        var channel = findChannel(endpoint);
+        var limit = deadline(HANDSHAKE_TIMEOUT).minimum(deadline);
+        return channel.isPresent() && StalledEndpointDetector.isStalled(limit, channel.get()) && !deadline.isExpired();
     }
 
     /** Resolves the endpoints again and returns the new ones. */
@@ -122,7 +149,7 @@ public final class GrpcCluster implements AutoCloseable {
 
     private <T> T invoke(String endpoint, Function<Channel, T> call, Deadline deadline) throws GrpcCallException {
         try {
-            var channel = channels.computeIfAbsent(endpoint, this::open);
+            var channel = channels.computeIfAbsent(endpoint, opener);
             var limited = GrpcChannels.withDeadline(channel, deadline);
             return LoginInterceptor.callAs(credentials, limited, call);
         } catch (StatusRuntimeException e) {
@@ -150,7 +177,7 @@ public final class GrpcCluster implements AutoCloseable {
                 && (text.startsWith("No such file") || text.startsWith("Permission denied"));
     }
 
-    private ManagedChannel open(String endpoint) {
+    private static ManagedChannel open(String endpoint, GrpcTimeouts timeouts, ClientCredentials credentials) {
         var builder = GrpcChannels.to(endpoint, credentials)
                 .maxInboundMessageSize(Integer.MAX_VALUE)
                 .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int)
