@@ -71,6 +71,38 @@ class LabctlTestIT {
             }
             """;
 
+    /**
+     * A signal makes this hook fail as Cucumber's parser does while it reads a feature. Its shutdown hook keeps the JVM
+     * alive until labctl has handled that failure.
+     */
+    private static final String WAITING_HOOK = """
+            package mine;
+            import java.nio.file.*;
+            import java.util.concurrent.*;
+            import java.util.stream.Stream;
+            public class Steps {
+                @io.cucumber.java.BeforeAll
+                public static void await() throws Exception {
+                    var main = Thread.currentThread();
+                    Runtime.getRuntime().addShutdownHook(new Thread(() -> awaitExit(main)));
+                    Files.createFile(Path.of("waiting"));
+                    try {
+                        new CountDownLatch(1).await(10, TimeUnit.MINUTES);
+                    } catch (InterruptedException e) {
+                        Thread.currentThread().interrupt();
+                        throw new IllegalStateException(e);
+                    }
+                }
+                private static void awaitExit(Thread main) {
+                    long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
+                    while (System.nanoTime() < end
+                            && Stream.of(main.getStackTrace()).noneMatch(it -> it.getMethodName().equals("exit"))) {
+                        Thread.yield();
+                    }
+                }
+            }
+            """;
+
     private CommandLineLab lab;
 
     @TempDir
@@ -227,6 +259,20 @@ class LabctlTestIT {
                         .flatMap(it -> it.info().command().stream())
                         .toList(),
                 List::isEmpty);
+    }
+
+    @Test
+    void aSignalBeforeTheFirstScenarioPrintsNoStackTrace() throws Exception {
+        compileToMineJar(WAITING_HOOK);
+        var run = lab.start(command("""
+                Scenario: Never begins
+                  Given a healthy lab of 1 turtle
+                """) + " --jar mine.jar --glue mine");
+        eventually("the hook waits", () -> Files.exists(folder.resolve("waiting")));
+
+        run.destroy();
+
+        assertThat(lab.finish(run).output()).endsWith("labctl: interrupted; cleaning up\n");
     }
 
     private void compileToMineJar(String steps) throws Exception {

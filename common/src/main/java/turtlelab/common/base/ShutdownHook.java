@@ -25,12 +25,23 @@ public final class ShutdownHook implements AutoCloseable {
         return new ShutdownHook(() -> Runtime.getRuntime().halt(0));
     }
 
+    /** Whether the JVM has begun to exit, as it does on Ctrl-C or SIGTERM. */
+    public static boolean isJvmExiting() {
+        return !tryRemove(Thread.currentThread());
+    }
+
     @Override
     public void close() {
+        var _ = tryRemove(thread);
+    }
+
+    /** False once the hooks have started. A thread that is not a hook is left alone. */
+    private static boolean tryRemove(Thread hook) {
         try {
-            Runtime.getRuntime().removeShutdownHook(thread);
-        } catch (IllegalStateException _) { // the action is already running
-            return;
+            Runtime.getRuntime().removeShutdownHook(hook);
+            return true;
+        } catch (IllegalStateException _) {
+            return false;
         }
     }
 }

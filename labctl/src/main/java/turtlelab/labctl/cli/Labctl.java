@@ -12,6 +12,7 @@ import picocli.CommandLine.ParameterException;
 import turtlelab.classroom.command.CommandInterpreter;
 import turtlelab.common.base.Clock;
 import turtlelab.common.base.DebugLog;
+import turtlelab.common.base.ShutdownHook;
 import turtlelab.common.base.StdStreams;
 import turtlelab.common.base.UserLocale;
 import turtlelab.common.client.grpc.GrpcChannels;
@@ -331,6 +332,11 @@ public final class Labctl implements CliSession.Source, CommandInterpreter {
         }
         var err = session.streams().err();
         var messages = ErrorPrinter.lines(e);
+        // Libraries wrap an interrupt in exceptions of their own, and a cleanup clears the thread's flag.
+        if (messages.isEmpty() && ShutdownHook.isJvmExiting()) {
+            DebugLog.trace("the interrupted command failed", e);
+            return ExitCodes.INTERRUPTED;
+        }
         messages.forEach(line -> err.println("labctl: " + line));
         if (messages.isEmpty()) {
             e.printStackTrace(err);
