@@ -5,16 +5,16 @@ require_relative "../../bootstrap/vagrant/plugin"
 
 # The advice of the Vagrantfile on other hosts than Linux.
 class VagrantHostTest < Minitest::Test
-  Machine = Struct.new(:env, :data_dir, :name)
+  Machine = Struct.new(:env, :data_dir, :name, :provider_name)
 
   def on_windows(&block)
     Vagrant::Util::Platform.stub(:windows?, true, &block)
   end
 
-  def failure_of_up(error)
+  def failure_of_up(error, files: %w[id])
     Dir.mktmpdir do |root|
-      File.write("#{root}/id", "")
-      machine = Machine.new(Struct.new(:root_path).new(root), Pathname(root), "turtle1")
+      files.each { |name| File.write("#{root}/#{name}", "") }
+      machine = Machine.new(Struct.new(:root_path).new(root), Pathname(root), "turtle1", :virtualbox)
       reporter = TurtleLab::UpFailureReporter.new(->(_) { raise error }, nil)
       assert_raises(TurtleLab::LabError) { reporter.call(machine: machine) }.message
     end
@@ -39,6 +39,12 @@ class VagrantHostTest < Minitest::Test
   def test_vmware_fusion_is_told_to_use_virtualbox
     refusal = "Networks with custom subnet/mask values are not supported on this platform"
     assert_includes(failure_of_up(refusal), "--provider virtualbox")
+  end
+
+  def test_a_machine_that_has_worked_is_not_told_to_change_its_box
+    message = failure_of_up(Vagrant::Errors::VMBootTimeout, files: %w[id provisioned])
+    assert_includes(message, "vagrant halt --force turtle1")
+    refute_match(/vagrant destroy|LAB_BOX/, message)
   end
 
   def test_a_boot_timeout_blames_the_cpu_level_only_on_x86

@@ -6,6 +6,7 @@ require_relative "box"
 require_relative "box_preflight"
 require_relative "box_selector"
 require_relative "bundle_builder"
+require_relative "existing_machine_guard"
 require_relative "guest_shell"
 require_relative "host_preflight"
 require_relative "host_shell"
@@ -25,6 +26,7 @@ module TurtleLab
     provisioner(:turtle_node) { NodeProvisioner }
     provisioner(:turtle_start) { StartProvisioner }
     action_hook(:turtle_up_failure, :machine_action_up) { |hook| hook.prepend(UpFailureReporter) }
+    action_hook(:turtle_keep_existing, :machine_action_up) { |hook| hook.prepend(ExistingMachineGuard) }
     MachineTracker::ACTIONS.each do |action|
       action_hook(:"turtle_track_#{action}", :"machine_action_#{action}") { |hook| hook.prepend(MachineTracker) }
     end
