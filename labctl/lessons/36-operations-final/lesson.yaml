@@ -39,6 +39,7 @@ steps:
       - Space comes back in three steps, and the second is needed at each member.
       - A member that has lost its disk is removed, and added again as a learner.
       - A node that was started before it was added has an old member ID. `labctl fault add wipe NODE --force` empties its disk.
+      - A new member replays the old writes, and can raise the alarm again. Defragment it too, and disarm once more.
     solve:
       - etcdctl --endpoints {turtle1} snapshot save "{scratch}/before.db"
       - etcdctl --endpoints {turtle1} compaction --physical {store-revision}
@@ -48,6 +49,10 @@ steps:
       - etcdctl --endpoints {turtle1} member add turtle3 --learner --peer-urls {turtle3.peer}
       - labctl start turtle3
       - etcdctl --endpoints {turtle1} member promote {turtle3.id}
+      # A linearizable read returns once turtle3 has replayed the log, which may have filled its database.
+      - etcdctl --endpoints {turtle3} get greeting
+      - etcdctl --endpoints {turtle3} defrag
+      - etcdctl --endpoints {turtle1} alarm disarm
       - etcdctl --endpoints {turtle1} put repaired yes
     alternative:
       - etcdctl --endpoints {turtle2} snapshot save "{scratch}/other.db"
@@ -57,6 +62,9 @@ steps:
       - etcdctl --endpoints {turtle2} member remove {turtle3.id}
       - etcdctl --endpoints {turtle2} member add turtle3 --peer-urls {turtle3.peer}
       - labctl start turtle3
+      - etcdctl --endpoints {turtle3} get greeting
+      - etcdctl --endpoints {turtle3} defrag
+      - etcdctl --endpoints {turtle2} alarm disarm
       - labctl ctl put repaired yes
     wrong:
       - fails: etcdctl --endpoints {turtle1} put repaired yes
@@ -67,5 +75,10 @@ steps:
       - labctl ctl --endpoints {turtle1},{turtle2} defrag
       - labctl ctl --endpoints {turtle1} alarm disarm
       - labctl fault heal wipe turtle3
+      - labctl ctl --endpoints {turtle3} get greeting
+      - labctl ctl --endpoints {turtle3} defrag
+      - labctl ctl --endpoints {turtle1} alarm disarm
       - labctl ctl put repaired yes
-why: Save first, free the space before a new member has to copy it, and change the membership last.
+why: >-
+  Save first, then free the space, and change the membership last. A compaction does not shorten the Raft log, so a new
+  member that replays this log needs a defragmentation of its own.

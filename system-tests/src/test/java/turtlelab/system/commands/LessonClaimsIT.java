@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import turtlelab.classroom.store.BuiltInLessons;
 import turtlelab.common.fixture.LongTags;
+import turtlelab.common.fixture.NeedsEtcd;
 import turtlelab.common.fixture.NeedsProgram;
 import turtlelab.common.fixture.StartsCluster;
 import turtlelab.features.fixture.CommandLineLab;
@@ -36,6 +37,23 @@ class LessonClaimsIT {
                         .doesNotContain("wipe", "WAL", "replace", "heal ", "compaction");
             }
             assertThat(lab.succeed("fault list")).doesNotContain("wipe");
+        }
+    }
+
+    /** Whether the replay of old writes fills a new member depends on timing, unless its quota is much smaller. */
+    @Test
+    @NeedsEtcd
+    void theFinalTaskIsSolvedAlthoughTheNewMemberReachesItsQuota() throws Exception {
+        try (var lab = new CommandLineLab(folder)) {
+            lab.succeed("lesson start operations-final --engine etcd");
+            assertThat(lab.run("restart turtle3 --set quota-backend-bytes=1M --force")
+                            .output())
+                    .contains("has already been bootstrapped");
+            lab.succeed("fault add wipe turtle3 --force");
+
+            lab.succeed("lesson solve");
+
+            assertThat(lab.succeed("ctl alarm list")).doesNotContain("NOSPACE");
         }
     }
 
