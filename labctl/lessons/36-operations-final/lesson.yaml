@@ -80,5 +80,5 @@ steps:
       - labctl ctl --endpoints {turtle1} alarm disarm
       - labctl ctl put repaired yes
 why: >-
-  Save first, then free the space, and change the membership last. A compaction does not shorten the Raft log, so a new
-  member that replays this log needs a defragmentation of its own.
+  Save first, then free the space, and change the membership last. `etcdctl compaction` does not shorten the Raft log,
+  so a new member that replays this log may need a defragmentation of its own.
