@@ -8,10 +8,10 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -51,7 +51,7 @@ public final class RunRecording implements AutoCloseable {
             var events = List.of(timed.event());
             if (channel == null || !file.equals(openFile) || Files.notExists(file) || channel.size() > MAX_BYTES) {
                 close();
-                if (view.nodes().isEmpty() || !open(file)) {
+                if (!open(file, timed.event(), view)) {
                     return;
                 }
                 events = Stream.concat(view.events().stream().filter(it -> isShown(it, view)), events.stream())
@@ -67,8 +67,18 @@ public final class RunRecording implements AutoCloseable {
         }
     }
 
-    private boolean open(Path file) throws IOException {
-        var opened = HostFiles.openPrivately(file, Set.of(StandardOpenOption.CREATE, StandardOpenOption.APPEND));
+    /**
+     * Only a lab begins a recording. Its end still goes into an existing one, because a replay finds the next lab's
+     * setup by it. The file can be closed by then: the view interrupts the lab's sources, also while they write.
+     */
+    private boolean open(Path file, LabEvent event, LabViewState view) throws IOException {
+        var options = EnumSet.of(StandardOpenOption.APPEND);
+        if (!view.nodes().isEmpty()) {
+            options.add(StandardOpenOption.CREATE);
+        } else if (!(event instanceof LabEvent.Lab)) {
+            return false;
+        }
+        var opened = HostFiles.openPrivately(file, options);
         channel = opened;
         openFile = file;
         // The lock covers one byte far beyond the end, because Windows keeps readers out of a locked range.
