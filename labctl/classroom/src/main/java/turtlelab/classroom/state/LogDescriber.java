@@ -1,14 +1,15 @@
 package turtlelab.classroom.state;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import turtlelab.classroom.event.LabEvent;
 
 /** A describer of what has happened to a log: overwritten entries, and in slow motion commits. */
 record LogDescriber(LabViewState before) {
     private static final int MAX_NAMED = 3;
+    private static final String UNNAMED = "an entry";
 
     List<LabEvent.Moment> describe(LabEvent.Log event) {
         var old = before.lastLog(event.name()).filter(it -> it.last().isPresent());
@@ -37,22 +38,25 @@ record LogDescriber(LabViewState before) {
                     && lost.getFirst().index() == entry.index()
                     && lost.getFirst().term() != entry.term()) {
                 return Optional.of("overwrites %s of term %d at index %d with %s of term %d"
-                        .formatted(
-                                name(lost), lost.getFirst().term(), entry.index(), name(List.of(entry)), entry.term()));
+                        .formatted(name(lost), lost.getFirst().term(), entry.index(), name(entry), entry.term()));
             }
         }
         return Optional.empty();
     }
 
     private static String name(List<LabEvent.Entry> entries) {
-        if (entries.size() > MAX_NAMED) {
-            return entries.size() + " entries";
+        var names = entries.stream().map(LogDescriber::name).toList();
+        if (names.size() > MAX_NAMED || Collections.frequency(names, UNNAMED) > 1) {
+            return names.size() + " entries";
         }
-        return entries.stream()
-                .map(it -> it.key().isEmpty()
-                        ? (it.kind().equals("empty") ? "a no-op" : "an entry")
-                        : "“" + it.key() + "”")
-                .collect(Collectors.joining(" and "));
+        return String.join(" and ", names);
+    }
+
+    private static String name(LabEvent.Entry entry) {
+        if (!entry.key().isEmpty()) {
+            return "“" + entry.key() + "”";
+        }
+        return entry.kind().equals("empty") ? "a no-op" : UNNAMED;
     }
 
     private static LabEvent.Moment moment(LabEvent.Topic topic, LabEvent.Log log, String text) {

@@ -3,6 +3,7 @@ package turtlelab.classroom.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import turtlelab.classroom.event.LabEvent;
 
@@ -30,5 +31,16 @@ class LogDescriberTest {
 
         assertThat(describe(before, commit)).isEmpty();
         assertThat(describe(before.with(PAUSED), commit)).containsExactly("t2 commits “k”, up to index 9");
+    }
+
+    @Test
+    void severalEntriesWithoutAKeyAreCounted() {
+        var before = ViewFixtures.after(ViewFixtures.log("t2", 8, 8, 2), PAUSED);
+        var entries = List.of(
+                new LabEvent.Entry(9, 2, "name", "", Optional.empty()),
+                new LabEvent.Entry(10, 2, "version", "", Optional.empty()));
+
+        assertThat(describe(before, new LabEvent.Log("t2", Optional.of(10L), 10, 10, entries)))
+                .containsExactly("t2 commits 2 entries, up to index 10");
     }
 }
