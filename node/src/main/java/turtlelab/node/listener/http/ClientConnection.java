@@ -8,6 +8,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.eclipse.jetty.ee10.servlet.ServletContextRequest;
+import org.eclipse.jetty.io.AbstractEndPoint;
 import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.io.EofException;
 import org.eclipse.jetty.server.Request;
@@ -60,6 +61,12 @@ public final class ClientConnection {
             prefixed.notIdle();
         }
         endPoint.setIdleTimeout(millis);
+    }
+
+    /** Whether a write waits until the client reads. */
+    public boolean isWriteBlocked() {
+        return endPoint instanceof AbstractEndPoint socket
+                && socket.getWriteFlusher().isPending();
     }
 
     /**

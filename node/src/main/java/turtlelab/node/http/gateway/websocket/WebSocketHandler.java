@@ -46,8 +46,14 @@ public final class WebSocketHandler implements Session.Listener, JsonResponseWri
     @Override
     public void onWebSocketOpen(Session opened) {
         session = opened;
+        opened.addIdleTimeoutListener(_ -> waitsForClient());
         opened.demand();
         Thread.ofVirtual().name("websocket").start(this::serve);
+    }
+
+    /** A busy node can pause for longer than the idle timeout. Jetty allows for that in HTTP, but not in WebSockets. */
+    private boolean waitsForClient() {
+        return body.isAwaited() || connection.isWriteBlocked();
     }
 
     private void serve() {

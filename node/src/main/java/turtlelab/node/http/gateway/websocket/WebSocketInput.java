@@ -53,6 +53,16 @@ final class WebSocketInput extends InputStream {
         }
     }
 
+    /** Whether a reader waits for the next message. */
+    boolean isAwaited() {
+        lock.lock();
+        try {
+            return lock.hasWaiters(changed);
+        } finally {
+            lock.unlock();
+        }
+    }
+
     @Override
     public int read() throws InterruptedIOException {
         var one = new byte[1];
