@@ -75,18 +75,18 @@ public final class AutoClusterDemo implements AutoCloseable {
      *
      * @param folder where their directory will be created
      */
-    public static void preflight(String address, int hosts, Path folder) {
+    public static void preflight(String address, int hosts, Path folder, Clock time) {
         var resources = new ResourceCheck(Engine.TURTLED, HEAP, folder);
         LabPreflight.requireNoProblems(Stream.concat(
-                        IntStream.rangeClosed(1, hosts).boxed().flatMap(it -> checkPorts(address, it)),
+                        IntStream.rangeClosed(1, hosts).boxed().flatMap(it -> checkPorts(address, it, time)),
                         Stream.of(resources.memory(hosts, hosts), resources.disk(hosts)))
                 .toList());
     }
 
-    private static Stream<Diagnostic> checkPorts(String address, int number) {
+    private static Stream<Diagnostic> checkPorts(String address, int number, Clock time) {
         return Stream.of(port(number), port(number) + 1)
-                .map(port ->
-                        new PortCheck("h" + number, address, port).check("try again later, or use a seat (--seat N)"));
+                .map(port -> new PortCheck("h" + number, address, port, time)
+                        .check("try again later, or use a seat (--seat N)"));
     }
 
     /** Builds turtled once if it runs from source; otherwise each host would build it. */

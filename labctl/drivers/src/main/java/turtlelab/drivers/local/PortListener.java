@@ -2,6 +2,7 @@ package turtlelab.drivers.local;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import turtlelab.common.host.Lsof;
@@ -38,9 +39,21 @@ public record PortListener(Optional<ProcessHandle> process, String user, boolean
         return new PortListener(process, socket.user(), socket.local().matches("0+:.*"));
     }
 
+    /** Whether a child of this process holds the socket, or a process of this user that has just closed it. */
+    public boolean mayBeInherited() {
+        if (process.isPresent()) {
+            return process.get().parent().equals(Optional.of(ProcessHandle.current()));
+        }
+        try {
+            return !user.isEmpty()
+                    && user.equals(String.valueOf(Files.getAttribute(Path.of("/proc/self"), "unix:uid")));
+        } catch (IOException _) { // The user is known only where this folder exists.
+            return false;
+        }
+    }
+
     /** The listening process, if it has a file open below this folder. */
     public Optional<NodeProcess> processUsing(Path folder) {
-
         return process.map(ProcessHandle::pid)
                 .filter(pid -> uses(pid, folder))
                 .flatMap(ProcessTable.OF_HOST::lookup)

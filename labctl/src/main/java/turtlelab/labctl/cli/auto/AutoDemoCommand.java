@@ -57,7 +57,8 @@ final class AutoDemoCommand implements Callable<Integer> {
         try {
             var program = hostContext.programLocator().daemon(Engine.TURTLED);
             var address = run.session().host();
-            AutoClusterDemo.preflight(address, hosts, Path.of(System.getProperty("java.io.tmpdir")));
+            AutoClusterDemo.preflight(
+                    address, hosts, Path.of(System.getProperty("java.io.tmpdir")), hostContext.time());
             var folder = Files.createTempDirectory("labctl-auto-demo");
             try (var demo = new AutoClusterDemo(address, program, folder, hostContext.time(), run::print)) {
                 try (var _ = new ShutdownHook(() -> stop(demo))) {

@@ -103,7 +103,7 @@ public final class KubeControlPlane {
         if (cluster.leader().isEmpty()) {
             throw LabException.unhealthy("the lab has no leader: run `labctl up`, or see `labctl status`");
         }
-        var check = new PortCheck(apiserver.name(), host(), port).check("choose another with --port");
+        var check = new PortCheck(apiserver.name(), host(), port, lab.time()).check("choose another with --port");
         if (check.isProblem()) {
             throw LabException.refused(check.what() + ": " + check.fix());
         }

@@ -80,7 +80,7 @@ public record AddressCheck(LiveLab lab, LoopbackAddresses loopback) {
 
     /** A port in use is no problem if another labctl has started the node meanwhile. */
     private Stream<Diagnostic> check(NodeSpec node, Stream<UrlAuthority> ports, String alternative) {
-        return ports.map(port -> new PortCheck(node.name(), port.host(), port.port()).check(alternative))
+        return ports.map(port -> new PortCheck(node.name(), port.host(), port.port(), lab.time()).check(alternative))
                 .filter(it -> !it.isProblem() || lab.process(node).isEmpty());
     }
 

@@ -1,8 +1,12 @@
 package turtlelab.labctl.lab.preflight;
 
 import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import turtlelab.common.base.Clock;
+import turtlelab.common.base.Deadline;
 import turtlelab.drivers.api.HostPorts;
 import turtlelab.drivers.local.PortListener;
 
@@ -11,7 +15,9 @@ import turtlelab.drivers.local.PortListener;
  *
  * @param owner the name of the future listener
  */
-public record PortCheck(String owner, String address, int port) {
+public record PortCheck(String owner, String address, int port, Clock time) {
+    private static final Duration RELEASE_TIMEOUT = Duration.ofSeconds(2);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
 
     /**
      * Reports whether the port is free, or which process holds it.
@@ -24,6 +30,9 @@ public record PortCheck(String owner, String address, int port) {
             return Diagnostic.ok(what + " is free");
         }
         var listener = PortListener.at(new InetSocketAddress(address, port));
+        if (awaitRelease(listener)) {
+            return Diagnostic.ok(what + " is free");
+        }
         var holder = listener.map(PortHolder::of);
         if (listener.filter(PortListener::isWildcard).isPresent()) { // no other address or seat would help
             return Diagnostic.problem(
@@ -35,5 +44,19 @@ public record PortCheck(String owner, String address, int port) {
         return Diagnostic.problem(
                 what + holder.map(it -> " is held by " + it.name()).orElse(" cannot be used"),
                 fixes.filter(it -> !it.isEmpty()).collect(Collectors.joining(", or ")));
+    }
+
+    /**
+     * A probe of the port holds it too, also one of another labctl. Its socket even outlives the probe if another
+     * thread starts a process meanwhile, because a child has all of its parent's descriptors at first.
+     */
+    private boolean awaitRelease(Optional<PortListener> listener) {
+        var timeout = listener.filter(PortListener::mayBeInherited).isPresent() ? RELEASE_TIMEOUT : Duration.ZERO;
+        try {
+            return Deadline.in(timeout, time).await(POLL_INTERVAL, () -> HostPorts.canListen(address, port));
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
     }
 }

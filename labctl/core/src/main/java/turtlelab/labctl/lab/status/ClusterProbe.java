@@ -174,7 +174,7 @@ public record ClusterProbe(LiveLab lab) {
     public void requireOwnEndpoints() {
         for (var node : lab.spec().nodes()) {
             if (lab.hasLocalFiles(node) && EndpointOwner.of(lab, node) instanceof EndpointOwner.Foreign(var address)) {
-                var port = new PortCheck(node.name(), address.getHostString(), address.getPort()).check("");
+                var port = new PortCheck(node.name(), address.getHostString(), address.getPort(), lab.time()).check("");
                 throw LabException.refused(
                         "nothing was sent, since another program answers at an address of this lab:%n  %s%nfix: %s"
                                 .formatted(port.what(), port.fix().isEmpty() ? "free it" : port.fix()));

@@ -13,6 +13,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import turtlelab.common.base.Clock;
 import turtlelab.common.fixture.TestNetwork;
 import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.exec.ShellCommand;
@@ -78,7 +79,7 @@ class LabPreflightIT {
     @Test
     void aWildcardListenerIsFoundToo() throws IOException {
         try (var everywhere = new ServerSocket(0)) {
-            var portCheck = new PortCheck("turtle1", network.address(9), everywhere.getLocalPort());
+            var portCheck = new PortCheck("turtle1", network.address(9), everywhere.getLocalPort(), Clock.SYSTEM);
             assertThat(portCheck.check("wait").what())
                     .contains("is held by process " + ProcessHandle.current().pid());
         }
