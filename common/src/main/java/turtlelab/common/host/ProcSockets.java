@@ -72,6 +72,15 @@ public final class ProcSockets {
         return Files.exists(TABLES.getFirst());
     }
 
+    /** Whether this process runs with the user ID of a row; false without /proc. */
+    public static boolean isOwnUser(String user) {
+        try {
+            return user.equals(String.valueOf(Files.getAttribute(Path.of("/proc/self"), "unix:uid")));
+        } catch (IOException | UnsupportedOperationException _) {
+            return false;
+        }
+    }
+
     public static Optional<Row> find(Predicate<Row> wanted) {
         return rows(wanted).findFirst();
     }

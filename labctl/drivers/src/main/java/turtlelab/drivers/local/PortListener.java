@@ -2,7 +2,6 @@ package turtlelab.drivers.local;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import turtlelab.common.host.Lsof;
@@ -44,12 +43,7 @@ public record PortListener(Optional<ProcessHandle> process, String user, boolean
         if (process.isPresent()) {
             return process.get().parent().equals(Optional.of(ProcessHandle.current()));
         }
-        try {
-            return !user.isEmpty()
-                    && user.equals(String.valueOf(Files.getAttribute(Path.of("/proc/self"), "unix:uid")));
-        } catch (IOException _) { // The user is known only where this folder exists.
-            return false;
-        }
+        return ProcSockets.isOwnUser(user);
     }
 
     /** The listening process, if it has a file open below this folder. */
