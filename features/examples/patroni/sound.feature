@@ -12,5 +12,5 @@ Feature: Patroni with sound timeouts
     And I keep checking '"$FEATURE_DIR"/database at-most-one pg1 pg2' in the background
     When the process pg1 is cut off from the cluster
     Then the command '"$FEATURE_DIR"/database write pg2' succeeds within 90 seconds
-    And the process pg1 prints a line matching "demot(ed|ing) self" since the last fault within 90 seconds
     And the background check always succeeded
+    And the process pg1 prints a line matching "demot(ed|ing) self" since the last fault within 90 seconds
