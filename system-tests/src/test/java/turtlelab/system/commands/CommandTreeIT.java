@@ -8,7 +8,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,6 +32,7 @@ class CommandTreeIT {
 
     @ParameterizedTest
     @EnumSource(CommandTreeWalk.Situation.class)
+    @Timeout(value = 40, unit = TimeUnit.MINUTES) // without a quorum, many commands wait for their timeouts
     void everyCommandBehaves(CommandTreeWalk.Situation situation) throws IOException, InterruptedException {
         assumeTrue(runIsolated("true") == 0, "this machine lets users have no network of their own");
         BuiltPrograms.program("node/bin/turtled");
