@@ -90,6 +90,7 @@ final class ClientRelayManager {
         var active = effective.faults().stream()
                 .filter(it ->
                         it.kind().outage().filter(OutageKind::breaksWatches).isPresent())
+                .filter(it -> it.kind() != FaultKind.BREAK_TWICE) // its reset is due only after setFaults
                 .toList();
         for (var fault : breaking) {
             if (!active.contains(fault)) {

@@ -81,6 +81,10 @@ final class ConnectionDecoder {
         return protocol.filter(ProtocolDecoder::awaitsMemberList).isPresent();
     }
 
+    boolean awaitsFrame() {
+        return protocol.filter(ProtocolDecoder::awaitsFrame).isPresent();
+    }
+
     long retainedBytes() {
         return earlyResponse.size()
                 + protocol.map(ProtocolDecoder::retainedBytes).orElse(0L)

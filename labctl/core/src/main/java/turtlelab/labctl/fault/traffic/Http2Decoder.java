@@ -50,6 +50,11 @@ final class Http2Decoder implements ProtocolDecoder {
     }
 
     @Override
+    public boolean awaitsFrame() {
+        return responseFrames.retainedBytes() == 0;
+    }
+
+    @Override
     public long retainedBytes() {
         return MAX_HEADER_BYTES + requestFrames.retainedBytes() + responseFrames.retainedBytes();
     }
@@ -83,7 +88,11 @@ final class Http2Decoder implements ProtocolDecoder {
         protected void decode(ChannelHandlerContext context, ByteBuf bytes, List<Object> unused) throws Http2Exception {
             int skipped = Math.min(prefaceLeft, bytes.readableBytes());
             prefaceLeft -= skipped;
-            reader.readFrame(context, bytes.skipBytes(skipped), frames);
+            // Netty's reader would take the header of an unfinished frame, which must count as retained.
+            if (HeldFrame.beginsWithFrame(bytes.skipBytes(skipped))) {
+                int length = Http2CodecUtil.FRAME_HEADER_LENGTH + bytes.getUnsignedMedium(bytes.readerIndex());
+                reader.readFrame(context, bytes.readSlice(length), frames);
+            }
         }
 
         long retainedBytes() {

@@ -21,6 +21,11 @@ interface ProtocolDecoder {
         return false;
     }
 
+    /** Whether the node's next byte begins an HTTP/2 frame. */
+    default boolean awaitsFrame() {
+        return false;
+    }
+
     /** The memory that it holds apart from its calls. */
     long retainedBytes();
 

@@ -2,7 +2,6 @@ package turtlelab.labctl.fault.traffic;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -22,13 +21,12 @@ final class RecordedConnection implements ConnectionTap, CallDecoder.Listener {
     /** The events of the current bytes, which are recorded once it is known whether the bytes are delivered. */
     private final List<TrafficEvent> decoded = new ArrayList<>();
 
+    private final WatchEventFilter eventFilter = new WatchEventFilter(decoder, decoded);
+
     private String user = "";
     private long chargedBytes;
     private boolean isUsed;
     private boolean isClosed;
-
-    /** Whether bytes of the node have been dropped. The fault that does this ends with a reset. */
-    private boolean isWithholding;
 
     RecordedConnection(TrafficRecorder recorder, ClientTracker client, RelayLink link) {
         this.recorder = recorder;
@@ -51,7 +49,7 @@ final class RecordedConnection implements ConnectionTap, CallDecoder.Listener {
                 return Optional.of(bytes);
             }
             var delivered = sender == Side.CLIENT ? readRequest(copy) : readResponse(copy);
-            if (!charge(decoder.retainedBytes() + rewriter.retainedBytes())) {
+            if (!charge(decoder.retainedBytes() + rewriter.retainedBytes() + eventFilter.retainedBytes())) {
                 decoder.stop("the relay's memory for decoding is full");
                 charge(0);
             }
@@ -74,36 +72,16 @@ final class RecordedConnection implements ConnectionTap, CallDecoder.Listener {
 
     /** Returns the bytes that the client gets. */
     private byte[] readResponse(byte[] bytes) {
-        if (isWithholding) {
-            return new byte[0];
-        }
-        if (client.faults().withholdsEvents() && decoder.calls().stream().anyMatch(CallDecoder::isWatching)) {
-            return readUntilWatchEvents(bytes);
+        boolean mayWithhold =
+                client.faults().withholdsEvents() && decoder.calls().stream().anyMatch(CallDecoder::isWatching);
+        if (mayWithhold || eventFilter.needsNextBytes()) {
+            return eventFilter.filter(bytes);
         }
         if (decoder.awaitsMemberList()) {
             rewriter.begin();
         }
         decoder.readFromNode(bytes);
         return rewriter.rewrite(bytes, client.endpoints());
-    }
-
-    /** One read can hold a watch's confirmation and its first events, so the bytes are decoded one at a time. */
-    private byte[] readUntilWatchEvents(byte[] bytes) {
-        int completeBytes = 0;
-        for (int i = 0; i < bytes.length; i++) {
-            int before = decoded.size();
-            decoder.readFromNode(new byte[] {bytes[i]});
-            var latest = decoded.subList(before, decoded.size());
-            if (latest.stream().anyMatch(it -> it.kind() == Kind.WATCH_EVENTS)) {
-                latest.clear();
-                isWithholding = true;
-                return Arrays.copyOf(bytes, completeBytes);
-            }
-            if (!latest.isEmpty()) {
-                completeBytes = i + 1;
-            }
-        }
-        return bytes;
     }
 
     /** A connection counts from its first bytes, since labctl probes the endpoints with empty ones. */

@@ -1,5 +1,6 @@
 package turtlelab.labctl.fault.traffic;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -12,6 +13,8 @@ import io.netty.handler.codec.http2.Http2CodecUtil;
 import io.netty.handler.codec.http2.Http2FrameTypes;
 import io.netty.handler.codec.http2.Http2Headers;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -28,14 +31,19 @@ import turtlelab.api.WatchRequest;
 import turtlelab.api.WatchResponse;
 import turtlelab.labctl.fault.relay.ConnectionTap.Side;
 import turtlelab.labctl.fault.traffic.TrafficEvent.Flag;
+import turtlelab.labctl.fault.traffic.TrafficEvent.Kind;
 
 class GrpcTrafficTest extends TrafficFixture {
 
     private static final ByteString KEY = ByteString.copyFromUtf8("k");
+    private static final int END_STREAM = 1;
     private static final int END_HEADERS = 4;
+    private static final byte[] CONFIRMATION = encode(WatchResponse.newBuilder().setCreated(true));
+    private static final byte[] EVENTS = encode(WatchResponse.newBuilder()
+            .addEvents(Event.newBuilder().setKv(KeyValue.newBuilder().setKey(KEY))));
 
-    private final Map<Side, DefaultHttp2HeadersEncoder> encoders =
-            Map.of(Side.CLIENT, new DefaultHttp2HeadersEncoder(), Side.NODE, new DefaultHttp2HeadersEncoder());
+    private final Map<Side, DefaultHttp2HeadersEncoder> encoders = new EnumMap<>(
+            Map.of(Side.CLIENT, new DefaultHttp2HeadersEncoder(), Side.NODE, new DefaultHttp2HeadersEncoder()));
 
     @BeforeEach
     void greet() {
@@ -43,14 +51,30 @@ class GrpcTrafficTest extends TrafficFixture {
         send(Side.CLIENT, ByteBufUtil.getBytes(Http2CodecUtil.connectionPrefaceBuf()));
     }
 
-    private void sendFrame(Side sender, byte type, int flags, int stream, byte[] body) {
-        var frame = Unpooled.buffer()
+    private static byte[] frame(byte type, int flags, int stream, byte[] body) {
+        return ByteBufUtil.getBytes(Unpooled.buffer()
                 .writeMedium(body.length)
                 .writeByte(type)
                 .writeByte(flags)
                 .writeInt(stream)
-                .writeBytes(body);
-        assertThat(send(sender, ByteBufUtil.getBytes(frame))).isTrue();
+                .writeBytes(body));
+    }
+
+    private static byte[] encode(Message.Builder message) {
+        var body = message.build().toByteArray();
+        return ByteBuffer.allocate(5 + body.length)
+                .put((byte) 0)
+                .putInt(body.length)
+                .put(body)
+                .array();
+    }
+
+    private static byte[] join(byte[]... parts) {
+        return ByteBufUtil.getBytes(Unpooled.wrappedBuffer(parts));
+    }
+
+    private void sendFrame(Side sender, byte type, int flags, int stream, byte[] body) {
+        assertThat(send(sender, frame(type, flags, stream, body))).isTrue();
     }
 
     private void sendHeaders(Side sender, int stream, int flags, Http2Headers headers) throws Exception {
@@ -122,6 +146,75 @@ class GrpcTrafficTest extends TrafficFixture {
         assertThat(recorder.stateOf("app").watches().getFirst().delivered()).isEqualTo(9);
     }
 
+    private void requestWatchWithoutEvents() throws Exception {
+        recorder.setFaults("app", new ClientFaults(0, 0, "", true));
+        open(1, "Watch/Watch");
+        var create = WatchCreateRequest.newBuilder().setKey(KEY);
+        sendMessage(Side.CLIENT, 1, WatchRequest.newBuilder().setCreateRequest(create));
+        received.setLength(0);
+    }
+
+    /** The payload of the complete DATA frames that the client has got, since a client reads no others. */
+    private byte[] receivedData() {
+        var frames = Unpooled.copiedBuffer(received, ISO_8859_1);
+        var data = Unpooled.buffer();
+        while (frames.readableBytes() >= 9 && frames.readableBytes() >= 9 + frames.getMedium(frames.readerIndex())) {
+            int length = frames.readMedium();
+            assertThat(frames.readByte()).isEqualTo(Http2FrameTypes.DATA);
+            data.writeBytes(frames.skipBytes(5), length);
+        }
+        return ByteBufUtil.getBytes(data);
+    }
+
+    /** Netty joins the messages that wait for a stream, and flow control can end a frame anywhere. */
+    @Test
+    void aWatchIsConfirmedButItsEventsAreWithheldHoweverTheyAreFramedAndRead() throws Exception {
+        var both = join(CONFIRMATION, EVENTS);
+        for (int end = 0; end <= both.length; end++) {
+            for (int size : List.of(1, 7, 20, 9999)) {
+                tap = connect();
+                encoders.put(Side.CLIENT, new DefaultHttp2HeadersEncoder());
+                pieceSize = size;
+                greet();
+                requestWatchWithoutEvents();
+                long confirmations = recorder.stateOf("app").count(Kind.WATCH_CREATED);
+
+                send(
+                        Side.NODE,
+                        join(
+                                frame(Http2FrameTypes.DATA, 0, 1, Arrays.copyOf(both, end)),
+                                frame(Http2FrameTypes.DATA, 0, 1, Arrays.copyOfRange(both, end, both.length)),
+                                frame(Http2FrameTypes.DATA, 0, 1, EVENTS)));
+
+                assertThat(receivedData())
+                        .as("a first frame of %d bytes, in reads of %d", end, size)
+                        .startsWith(CONFIRMATION)
+                        .hasSizeLessThan(both.length);
+                assertThat(recorder.stateOf("app").count(Kind.WATCH_CREATED)).isEqualTo(confirmations + 1);
+                assertThat(recorder.stateOf("app").count(Kind.WATCH_EVENTS)).isZero();
+                tap.close(Side.RELAY);
+            }
+        }
+    }
+
+    @Test
+    void framesBeforeTheEventsPassUnchangedEvenIfTheWatchEndsMeanwhile() throws Exception {
+        requestWatchWithoutEvents();
+        open(3, "KV/Put");
+        sendMessage(Side.CLIENT, 3, PutRequest.newBuilder().setKey(KEY));
+        var frames = join(
+                frame(Http2FrameTypes.PING, 0, 0, new byte[8]),
+                frame(Http2FrameTypes.DATA, 0, 1, CONFIRMATION),
+                frame(Http2FrameTypes.DATA, END_STREAM, 3, encode(PutResponse.newBuilder())));
+
+        send(Side.NODE, Arrays.copyOf(frames, frames.length - 2));
+        sendFrame(Side.CLIENT, Http2FrameTypes.RST_STREAM, 0, 1, new byte[4]);
+        send(Side.NODE, Arrays.copyOfRange(frames, frames.length - 2, frames.length));
+
+        assertThat(received.toString().getBytes(ISO_8859_1)).isEqualTo(frames);
+        assertThat(events()).map(TrafficEvent::kind).containsExactly(Kind.WATCH_CREATED, Kind.WATCH_CLOSED, Kind.WRITE);
+    }
+
     @Test
     void interleavedCallsGetTheirOwnResults() throws Exception {
         for (int stream : List.of(1, 3, 5)) {
@@ -131,7 +224,7 @@ class GrpcTrafficTest extends TrafficFixture {
         sendHeaders(
                 Side.NODE,
                 3,
-                END_HEADERS | 1,
+                END_HEADERS | END_STREAM,
                 new DefaultHttp2Headers()
                         .add("grpc-status", "16")
                         .add("grpc-message", "etcdserver:%20invalid auth token"));
@@ -157,6 +250,6 @@ class GrpcTrafficTest extends TrafficFixture {
             tap.close(Side.CLIENT);
         }
 
-        assertThat(events()).map(TrafficEvent::kind).contains(TrafficEvent.Kind.UNDECODED);
+        assertThat(events()).map(TrafficEvent::kind).contains(Kind.UNDECODED);
     }
 }
