@@ -87,17 +87,6 @@ final class ClientRelayManager {
 
     /** Must precede the end of a cut, so that the events that it has held back are lost and not delivered. */
     private void applyOutages(List<String> clients, EffectiveFaults effective) {
-        var active = effective.faults().stream()
-                .filter(it ->
-                        it.kind().outage().filter(OutageKind::breaksWatches).isPresent())
-                .filter(it -> it.kind() != FaultKind.BREAK_TWICE) // its reset is due only after setFaults
-                .toList();
-        for (var fault : breaking) {
-            if (!active.contains(fault)) {
-                open.values().forEach(it -> it.reset(fault.links()));
-            }
-        }
-        breaking = active;
         for (var client : clients) {
             var losing = findLatest(effective, FaultKind.LOSE_RESPONSE, client);
             var faults = new ClientFaults(
@@ -112,7 +101,22 @@ final class ClientRelayManager {
                 open.forEach((endpoint, relay) -> relay.reset(List.of(new RelayLink(client, endpoint.node()))));
             }
         }
+        resetAfterEndedBreaks(effective);
         faultTable.wakeConnections();
+    }
+
+    /** Must follow the update of the clients' faults, or a quick client's new watch would never get its events. */
+    private void resetAfterEndedBreaks(EffectiveFaults effective) {
+        var active = effective.faults().stream()
+                .filter(it ->
+                        it.kind().outage().filter(OutageKind::breaksWatches).isPresent())
+                .toList();
+        for (var fault : breaking) {
+            if (!active.contains(fault)) {
+                open.values().forEach(it -> it.reset(fault.links()));
+            }
+        }
+        breaking = active;
     }
 
     private static Optional<Fault> findLatest(EffectiveFaults effective, FaultKind kind, String client) {

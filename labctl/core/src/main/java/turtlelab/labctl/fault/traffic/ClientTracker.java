@@ -31,7 +31,6 @@ final class ClientTracker {
 
     void setFaults(ClientFaults next) {
         var working = connections.stream().filter(it -> !it.isSilent()).toList();
-        isResetDue |= faults.withholdsEvents() && !next.withholdsEvents(); // those connections have lost bytes
         faults = next;
         working.stream().filter(RecordedConnection::isSilent).forEach(RecordedConnection::recordSilence);
     }

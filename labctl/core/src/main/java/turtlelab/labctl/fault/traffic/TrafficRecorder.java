@@ -43,7 +43,7 @@ public final class TrafficRecorder {
         trackerOf(client).requestReset();
     }
 
-    /** Returns true once after each such request, and after a fault that has withheld watch events. */
+    /** Returns true once after each such request. */
     public synchronized boolean takeReset(String client) {
         return trackerOf(client).takeReset();
     }

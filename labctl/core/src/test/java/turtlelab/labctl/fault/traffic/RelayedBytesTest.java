@@ -3,7 +3,6 @@ package turtlelab.labctl.fault.traffic;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
@@ -87,19 +86,6 @@ class RelayedBytesTest extends TrafficFixture {
         // A client that reads lines or chunks needs the confirmation's line ends.
         assertThat(received.toString()).isEqualTo(confirmation);
         assertThat(events()).map(TrafficEvent::kind).containsExactly(Kind.WATCH_CREATED);
-    }
-
-    /** After an earlier reset, a quick client could open a watch whose events would be withheld for ever. */
-    @Test
-    void theConnectionsAreResetOnceNoMoreEventsAreWithheld() {
-        var withholding = new ClientFaults(0, 0, "", true);
-        var resets = new ArrayList<Boolean>();
-        for (var faults : List.of(ClientFaults.NONE, withholding, withholding, ClientFaults.NONE, ClientFaults.NONE)) {
-            recorder.setFaults("app", faults);
-            resets.add(recorder.takeReset("app"));
-        }
-
-        assertThat(resets).containsExactly(false, false, false, true, false);
     }
 
     @Test
