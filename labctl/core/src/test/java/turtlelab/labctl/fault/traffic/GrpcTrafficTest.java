@@ -146,6 +146,13 @@ class GrpcTrafficTest extends TrafficFixture {
         assertThat(recorder.stateOf("app").watches().getFirst().delivered()).isEqualTo(9);
     }
 
+    private void reconnect() {
+        tap.close(Side.RELAY);
+        tap = connect();
+        encoders.put(Side.CLIENT, new DefaultHttp2HeadersEncoder());
+        greet();
+    }
+
     private void requestWatchWithoutEvents() throws Exception {
         recorder.setFaults("app", new ClientFaults(0, 0, "", true));
         open(1, "Watch/Watch");
@@ -172,10 +179,8 @@ class GrpcTrafficTest extends TrafficFixture {
         var both = join(CONFIRMATION, EVENTS);
         for (int end = 0; end <= both.length; end++) {
             for (int size : List.of(1, 7, 20, 9999)) {
-                tap = connect();
-                encoders.put(Side.CLIENT, new DefaultHttp2HeadersEncoder());
                 pieceSize = size;
-                greet();
+                reconnect();
                 requestWatchWithoutEvents();
                 long confirmations = recorder.stateOf("app").count(Kind.WATCH_CREATED);
 
@@ -192,7 +197,6 @@ class GrpcTrafficTest extends TrafficFixture {
                         .hasSizeLessThan(both.length);
                 assertThat(recorder.stateOf("app").count(Kind.WATCH_CREATED)).isEqualTo(confirmations + 1);
                 assertThat(recorder.stateOf("app").count(Kind.WATCH_EVENTS)).isZero();
-                tap.close(Side.RELAY);
             }
         }
     }
@@ -213,6 +217,23 @@ class GrpcTrafficTest extends TrafficFixture {
 
         assertThat(received.toString().getBytes(ISO_8859_1)).isEqualTo(frames);
         assertThat(events()).map(TrafficEvent::kind).containsExactly(Kind.WATCH_CREATED, Kind.WATCH_CLOSED, Kind.WRITE);
+    }
+
+    @Test
+    void aFrameThatBeganBeforeTheWatchIsDeliveredWhole() throws Exception {
+        var ping = frame(Http2FrameTypes.PING, 0, 0, new byte[] {1, 2, 3, 4, 5, 6, 7, 8});
+        for (int sent = 1; sent < ping.length; sent++) {
+            reconnect();
+            send(Side.NODE, Arrays.copyOf(ping, sent));
+            requestWatchWithoutEvents();
+            var rest = Arrays.copyOfRange(ping, sent, ping.length);
+
+            send(Side.NODE, join(rest, frame(Http2FrameTypes.DATA, 0, 1, join(CONFIRMATION, EVENTS))));
+
+            assertThat(received.toString().getBytes(ISO_8859_1))
+                    .as("after %d bytes", sent)
+                    .isEqualTo(join(rest, frame(Http2FrameTypes.DATA, 0, 1, CONFIRMATION)));
+        }
     }
 
     @Test
