@@ -293,7 +293,7 @@ record RandomOperator(OperatedLab lab, RepairDrill drill, RandomGenerator random
                 node,
                 "cp -R %s %s"
                         .formatted(lab.files(source).data(), lab.files(node).data()));
-        drill.keys.noteDamage(node); // the source may be damaged, or be written to during the copy
+        drill.noteCopiedData(node);
     }
 
     private void replaceData(int node, String fill) throws IOException, InterruptedException {

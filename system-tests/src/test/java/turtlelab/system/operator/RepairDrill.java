@@ -31,6 +31,7 @@ final class RepairDrill {
     final CauseAudit causes = new CauseAudit();
 
     private final List<String> typed = new ArrayList<>();
+    private final Set<Integer> copies = new HashSet<>();
     private boolean mayHideFlaw;
 
     /** What the user saw in one round. If it comes again, the advice has had no effect. */
@@ -64,6 +65,11 @@ final class RepairDrill {
         noteHiddenFlaw();
     }
 
+    void noteCopiedData(int node) {
+        keys.noteDamage(node); // the source may be damaged, or be written to during the copy
+        copies.add(node);
+    }
+
     /**
      * Follows the advice until there is no more, checks the result, and returns the commands that were typed.
      *
@@ -73,7 +79,7 @@ final class RepairDrill {
         keys.takeInventory();
         var rounds = new ArrayList<Round>();
         while (true) {
-            var verdicts = new VerdictAudit(lab, statements, mayHideFlaw).run();
+            var verdicts = new VerdictAudit(lab, statements, mayHideFlaw, copies).run();
             var ofStatus = findSteps(verdicts.status().output());
             boolean followsStatus = prefersStatus && !ofStatus.isEmpty();
             var steps = followsStatus ? ofStatus : findSteps(verdicts.doctor().output());

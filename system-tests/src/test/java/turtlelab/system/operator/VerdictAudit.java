@@ -5,6 +5,7 @@ import static turtlelab.common.fixture.Eventually.eventually;
 
 import java.io.IOException;
 import java.util.HashSet;
+import java.util.Set;
 import turtlelab.common.base.TestTimeouts;
 import turtlelab.features.fixture.CommandLineLab;
 
@@ -12,8 +13,9 @@ import turtlelab.features.fixture.CommandLineLab;
  * A comparison of labctl's verdicts with the truth.
  *
  * @param mayHideFlaw whether a cluster in which all nodes serve may still have a problem
+ * @param copies the nodes that were given a copy of another node's data
  */
-record VerdictAudit(OperatedLab lab, StatementAudit statements, boolean mayHideFlaw) {
+record VerdictAudit(OperatedLab lab, StatementAudit statements, boolean mayHideFlaw, Set<Integer> copies) {
     private static final int MAX_ATTEMPTS = 5;
 
     /** What the commands have said about one state. */
@@ -25,7 +27,7 @@ record VerdictAudit(OperatedLab lab, StatementAudit statements, boolean mayHideF
      */
     Verdicts run() throws IOException, InterruptedException {
         var before = ClusterTruth.of(lab);
-        for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
+        for (int attempt = 1; attempt <= MAX_ATTEMPTS; attempt++) {
             var verdicts = new Verdicts(lab.labctl("status"), lab.labctl("doctor"), before);
             boolean isKillSafe = !before.pids().isEmpty()
                     && lab.labctl("what-if kill turtle1").exitCode() == 0;
@@ -40,9 +42,33 @@ record VerdictAudit(OperatedLab lab, StatementAudit statements, boolean mayHideF
                 checkUp(after);
                 return verdicts;
             }
+            if (attempt == MAX_ATTEMPTS && runsCopy(before, after)) {
+                checkUnsteadyLab(verdicts);
+                return verdicts;
+            }
             before = after;
         }
         throw new AssertionError("the lab does not come to rest");
+    }
+
+    private boolean runsCopy(ClusterTruth before, ClusterTruth after) {
+        return before.pids().equals(after.pids()) && copies.stream().anyMatch(after.pids()::containsKey);
+    }
+
+    /**
+     * Two etcds with one member ID keep replacing each other's streams to their peers, so the nodes that serve change
+     * until one of the two ends. Only what is true at every moment can be checked.
+     */
+    private void checkUnsteadyLab(Verdicts verdicts) throws IOException {
+        lab.note("# not checked while a node runs on copied data: what labctl says about votes and writes");
+        assertThat(verdicts.status().exitCode())
+                .as("the exit code of status while a node runs on copied data")
+                .isEqualTo(5);
+        assertThat(verdicts.doctor().exitCode())
+                .as("the exit code of doctor while a node runs on copied data")
+                .isEqualTo(7);
+        statements.checkExclusions(verdicts.status().output());
+        statements.checkExclusions(verdicts.doctor().output());
     }
 
     private void checkStatus(CommandLineLab.Result status, ClusterTruth truth) {
