@@ -31,7 +31,6 @@ final class RepairDrill {
     final CauseAudit causes = new CauseAudit();
 
     private final List<String> typed = new ArrayList<>();
-    private final Set<Integer> copies = new HashSet<>();
     private boolean mayHideFlaw;
 
     /** What the user saw in one round. If it comes again, the advice has had no effect. */
@@ -67,7 +66,7 @@ final class RepairDrill {
 
     void noteCopiedData(int node) {
         keys.noteDamage(node); // the source may be damaged, or be written to during the copy
-        copies.add(node);
+        statements.noteCopiedData(node);
     }
 
     /**
@@ -79,7 +78,7 @@ final class RepairDrill {
         keys.takeInventory();
         var rounds = new ArrayList<Round>();
         while (true) {
-            var verdicts = new VerdictAudit(lab, statements, mayHideFlaw, copies).run();
+            var verdicts = new VerdictAudit(lab, statements, mayHideFlaw).run();
             var ofStatus = findSteps(verdicts.status().output());
             boolean followsStatus = prefersStatus && !ofStatus.isEmpty();
             var steps = followsStatus ? ofStatus : findSteps(verdicts.doctor().output());

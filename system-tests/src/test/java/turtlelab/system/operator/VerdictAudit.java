@@ -5,7 +5,6 @@ import static turtlelab.common.fixture.Eventually.eventually;
 
 import java.io.IOException;
 import java.util.HashSet;
-import java.util.Set;
 import turtlelab.common.base.TestTimeouts;
 import turtlelab.features.fixture.CommandLineLab;
 
@@ -13,9 +12,8 @@ import turtlelab.features.fixture.CommandLineLab;
  * A comparison of labctl's verdicts with the truth.
  *
  * @param mayHideFlaw whether a cluster in which all nodes serve may still have a problem
- * @param copies the nodes that were given a copy of another node's data
  */
-record VerdictAudit(OperatedLab lab, StatementAudit statements, boolean mayHideFlaw, Set<Integer> copies) {
+record VerdictAudit(OperatedLab lab, StatementAudit statements, boolean mayHideFlaw) {
     private static final int MAX_ATTEMPTS = 5;
 
     /** What the commands have said about one state. */
@@ -42,17 +40,13 @@ record VerdictAudit(OperatedLab lab, StatementAudit statements, boolean mayHideF
                 checkUp(after);
                 return verdicts;
             }
-            if (attempt == MAX_ATTEMPTS && runsCopy(before, after)) {
+            if (attempt == MAX_ATTEMPTS && before.pids().equals(after.pids()) && statements.runsCopy(after)) {
                 checkUnsteadyLab(verdicts);
                 return verdicts;
             }
             before = after;
         }
         throw new AssertionError("the lab does not come to rest");
-    }
-
-    private boolean runsCopy(ClusterTruth before, ClusterTruth after) {
-        return before.pids().equals(after.pids()) && copies.stream().anyMatch(after.pids()::containsKey);
     }
 
     /**
