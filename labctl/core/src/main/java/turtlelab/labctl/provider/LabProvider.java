@@ -296,7 +296,7 @@ public final class LabProvider {
     }
 
     private void requireOneCluster() throws InterruptedException {
-        var status = probe.probeRoles();
+        var status = probe.settleRoles();
         LabDiagnosis.requireOneCluster(lab, status);
         new ClusterRecord(lab).recordIfWhole(status);
     }

@@ -85,7 +85,7 @@ public final class HealthWaiter {
             }
             rounds = 0;
             if (deadline.isOver() || nextComparison.isOver()) { // no amount of waiting joins separate clusters
-                LabDiagnosis.requireOneCluster(lab, new ClusterProbe(lab).probeRoles());
+                LabDiagnosis.requireOneCluster(lab, new ClusterProbe(lab).settleRoles());
                 nextComparison = Deadline.in(comparisonInterval, lab.time());
             }
             if (deadline.isOver()) {

@@ -90,7 +90,9 @@ final class CauseFinder {
                 .forEach(
                         node -> new NodeRules(evidence, node).findOwnCause().ifPresent(it -> own.put(node.node(), it)));
         var absent = own.keySet().stream()
-                .filter(it -> status.member(it).filter(status::isVoting).isEmpty())
+                .filter(it -> status.member(it)
+                        .filter(member -> status.isVoting(member) || status.mayVoteThroughCopy(member))
+                        .isEmpty())
                 .toList();
         var findings = new ArrayList<Finding>();
         for (var node : evidence.nodes()) {

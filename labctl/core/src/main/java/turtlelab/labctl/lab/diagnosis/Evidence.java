@@ -112,9 +112,8 @@ record Evidence(
 
     /** Whether another node runs under this one's member ID. */
     boolean hasRunningCopy(NodeSpec node) {
-        var id = status.member(node).map(it -> it.member().id());
-        return status.reports().stream()
-                .anyMatch(it ->
-                        it.isCopy() && it.status().map(NodeStatus::memberId).equals(id));
+        return status.member(node)
+                .filter(it -> !status.findCopies(it).isEmpty())
+                .isPresent();
     }
 }

@@ -108,6 +108,12 @@ public record ClusterProbe(LiveLab lab) {
         return compare(InParallel.map(lab.spec().nodes(), this::tryAskStatus));
     }
 
+    /** Does the same, but allows for an election that decides which of separate clusters is the main one. */
+    public LabStatus settleRoles() throws InterruptedException {
+        var status = probeRoles();
+        return status.mayChangeMainCluster() ? settle() : status;
+    }
+
     /** Asks only for that read, which is cheapest for starting nodes. */
     public LabStatus probeHealth(List<NodeSpec> nodes) throws InterruptedException {
         return new LabStatus(InParallel.map(nodes, this::askHealth), Optional.empty());

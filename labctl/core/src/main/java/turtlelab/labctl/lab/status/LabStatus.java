@@ -197,17 +197,35 @@ public record LabStatus(List<NodeReport> reports, Optional<ClusterSplit> split, 
         return !members.isEmpty() && voters().voting() + countUndecided() < voters().quorum();
     }
 
-    /** The voters that run but are silent to labctl, or whose read was too slow under a leader that may be working. */
+    /**
+     * The voters that run but are silent to labctl, whose read was too slow under a leader that may be working, or in
+     * whose place a copy may vote.
+     */
     private long countUndecided() {
         return members.stream()
-                .filter(it -> it.isVoter() && !isVoting(it) && (isSilent(it) || followsPossibleLeader(it)))
+                .filter(it -> it.isVoter() && !isVoting(it))
+                .filter(it -> isSilent(it) || followsPossibleLeader(it) || mayVoteThroughCopy(it))
                 .count();
     }
 
     private boolean followsPossibleLeader(MemberReport member) {
         return members.stream()
-                .filter(it -> isSilent(it) || namesAsLeader(it, it))
+                .filter(it -> isSilent(it) || namesAsLeader(it, it) || mayVoteThroughCopy(it))
                 .anyMatch(it -> namesAsLeader(member, it));
+    }
+
+    /** Whether a node on a copy of the member's data leads, or follows a leader. */
+    public boolean mayVoteThroughCopy(MemberReport member) {
+        return findCopies(member).stream().anyMatch(NodeReport::knowsALeader);
+    }
+
+    /** The other nodes that respond under the member's ID. */
+    public List<NodeReport> findCopies(MemberReport member) {
+        var id = Optional.of(member.member().id());
+        return reports.stream()
+                .filter(it ->
+                        it.isCopy() && it.status().map(NodeStatus::memberId).equals(id))
+                .toList();
     }
 
     public int learnerCount() {
@@ -258,7 +276,15 @@ public record LabStatus(List<NodeReport> reports, Optional<ClusterSplit> split, 
     /** Whether no election and no start is under way, so that another snapshot would tell no more. */
     boolean isSettled() {
         return !hasRunningNode()
-                || (hasLeader() && reports.stream().noneMatch(it -> it.health() == NodeHealth.UNREACHABLE));
+                || (hasLeader()
+                        && !mayChangeMainCluster()
+                        && reports.stream().noneMatch(it -> it.health() == NodeHealth.UNREACHABLE));
+    }
+
+    /** Whether a larger cluster lacks only a leader to be the main one. The advice would be to replace its nodes. */
+    boolean mayChangeMainCluster() {
+        var clusters = split.map(ClusterSplit::clusters).orElse(List.of());
+        return clusters.stream().anyMatch(it -> it.size() > clusters.getFirst().size());
     }
 
     /** Whether, besides, every running node has found a leader, or never will. */

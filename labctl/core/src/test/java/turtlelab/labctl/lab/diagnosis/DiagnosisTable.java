@@ -215,7 +215,7 @@ final class DiagnosisTable {
                         it -> it.node(3).exit("tocommit(16)")),
                 new Row(
                         "a copy that has ended its original",
-                        "2:stopped 3:foreign-data no-quorum",
+                        "2:stopped 3:foreign-data",
                         "stop turtle3; restart turtle1 turtle2; replace turtle3 (unshared-keys)",
                         it -> {
                             it.node(2).exit("tocommit(16)");

@@ -3,6 +3,7 @@ package turtlelab.labctl.lab.diagnosis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -23,7 +24,10 @@ class StatementEvidenceTest {
         return LabDiagnosis.of(lab.build()).explain("lab");
     }
 
-    /** turtle1 is the leader that the others name. READ is a healthy node that has served a linearizable read. */
+    /**
+     * turtle1 is the leader that the others name. READ is a healthy node that has served a linearizable read. A COPY
+     * runs as the member before it.
+     */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             NO_RESPONSE READ READ                        | 3 are voting, so 1 may fail.
@@ -32,6 +36,10 @@ class StatementEvidenceTest {
             NO_RESPONSE NO_RESPONSE READ STOPPED STOPPED | 3 are voting, so none may fail.
             NO_RESPONSE NO_RESPONSE NO_RESPONSE          | from 3 more, so whether writes succeed is unknown.
             NO_RESPONSE READ_FAILED READ_FAILED          | from 3 more, so whether writes succeed is unknown.
+            NO_LEADER COPY READ_FAILED                   | from 2 more, so whether writes succeed is unknown.
+            STOPPED COPY NONE                            | from 1 more, so whether writes succeed is unknown.
+            READ_FAILED STOPPED COPY                     | from 2 more, so whether writes succeed is unknown.
+            NO_LEADER COPY NO_LEADER                     | 0 are voting: writes fail.
             NO_RESPONSE NO_LEADER NO_LEADER              | 0 are voting: writes fail.
             STOPPED READ_FAILED NO_LEADER                | 0 are voting: writes fail.
             READ_FAILED STOPPED PAUSED                   | since only 1 runs: writes fail.
@@ -41,6 +49,15 @@ class StatementEvidenceTest {
         assertThat(evidence.status().describeQuorum().orElseThrow()).endsWith(sentence);
         assertThat(LabDiagnosis.of(evidence).findings().stream().anyMatch(it -> it.cause() == Cause.NO_QUORUM))
                 .isEqualTo(sentence.endsWith("writes fail."));
+    }
+
+    @Test
+    void tooFewVotersAreNotBlamedWhileACopyLeadsInPlaceOfItsOriginal() {
+        lab.node(1).show(Symptom.NO_LEADER).closed = List.of("10.0.0.1:2380");
+        lab.node(2).show(Symptom.COPY);
+        third.show(Symptom.READ_FAILED);
+
+        assertThat(text()).contains("open the port 10.0.0.1:2380").doesNotContain("too few other voters");
     }
 
     /** A COPY runs as the member before it. */

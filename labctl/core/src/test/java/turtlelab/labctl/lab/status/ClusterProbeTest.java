@@ -1,6 +1,7 @@
 package turtlelab.labctl.lab.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
 import java.util.Map;
@@ -195,6 +196,34 @@ class ClusterProbeTest extends FakeLabFixture {
         assertThat(new ClusterProbe(lab).countClusters(status)).isEqualTo(2);
         assertThat(ClusterProbe.countOutsiders(all().stream().map(lab::endpoint).toList(), driver.requestTimeout()))
                 .isOne();
+    }
+
+    @Test
+    void aStartDoesNotAdviseReplacingAMajorityThatIsElectingALeader() throws Exception {
+        foundOtherClusterOnLeader();
+        kill(1);
+        driver.questionsToElection.set(12);
+
+        assertThatThrownBy(() -> provider.start(nodes(1))).hasMessageContaining("`labctl replace turtle1`");
+    }
+
+    @Test
+    void aVerdictAwaitsTheElectionOfAMajorityOutsideTheMainCluster() throws Exception {
+        foundOtherClusterOnLeader();
+        driver.questionsToElection.set(6);
+
+        assertThat(new ClusterProbe(lab).examine().split().orElseThrow().outsiders())
+                .containsExactly(node(1));
+    }
+
+    private void foundOtherClusterOnLeader() throws Exception {
+        up(3);
+        kill(1);
+        var settings = lab.conf(node(1));
+        edit(1, "ETCD_FORCE_NEW_CLUSTER", "true");
+        driver.strangers.add("turtle1");
+        lab.launch(node(1));
+        lab.settings(node(1)).write(settings);
     }
 
     @Test
