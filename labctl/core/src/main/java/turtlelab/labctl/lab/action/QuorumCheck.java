@@ -18,6 +18,7 @@ import turtlelab.labctl.render.ProgressReporter;
 record QuorumCheck(LiveLab lab, ProgressReporter progress) {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration REPLAY_TIMEOUT = Duration.ofSeconds(1);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
     /**
@@ -51,7 +52,18 @@ record QuorumCheck(LiveLab lab, ProgressReporter progress) {
             known.set(firstResponse(running));
             return known.get().isPresent() || anyDied(launched);
         });
-        return known.get();
+        return known.get().isPresent() ? Optional.of(awaitReplay(known.get().get())) : Optional.empty();
+    }
+
+    /** A restarted etcd lists its members one by one as it replays its log, so a short list may still grow. */
+    private LabMembership awaitReplay(LabMembership first) throws InterruptedException {
+        var deadline = Deadline.in(REPLAY_TIMEOUT, lab.time());
+        var list = first;
+        while (!lab.spec().nodes().stream().allMatch(list::has) && !deadline.isOver()) {
+            lab.time().pause(POLL_INTERVAL);
+            list = LabMembership.fetch(lab, list.source()).orElse(list);
+        }
+        return list;
     }
 
     private Optional<LabMembership> firstResponse(List<NodeSpec> running) {

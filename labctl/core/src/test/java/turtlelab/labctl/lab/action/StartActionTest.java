@@ -186,6 +186,27 @@ class StartActionTest {
     }
 
     @Test
+    void thePartialMemberListOfAStartingNodeShowsNoLackOfAQuorum() throws InterruptedException {
+        provision("turtle1", "turtle2", "turtle3");
+        driver.replays.put("turtle2", 3);
+
+        start(List.of("turtle2", "turtle3"));
+
+        assertThat(progress.told()).noneMatch(it -> it.contains("a quorum needs"));
+    }
+
+    @Test
+    void thePartialMemberListOfAStartingNodeShowsNoQuorum() throws InterruptedException {
+        provision("turtle1", "turtle2", "turtle3");
+        driver.replays.put("turtle1", 3);
+        driver.complaints.put("turtle1", Integer.MAX_VALUE);
+
+        start(List.of("turtle1"));
+
+        assertThat(progress.told()).anyMatch(it -> it.startsWith("1 of 3 members run"));
+    }
+
+    @Test
     void membersOutsideTheLabCountToo() {
         var bootstrap = BootstrapConfig.newCluster(lab.spec().withNodes(7), driver);
         lab.spec().nodes().forEach(it -> lab.provision(it, bootstrap));
